@@ -318,14 +318,15 @@ walk("fields and tabs show the current state", async (page) => {
   // No message is in flight, so a press on the stage finds the link.
   await stand(page, 1_020_000, 'title = "T"');
   await fromMore(page, words.setUpNetwork);
-  await enter(page.getByRole("spinbutton", { name: "Latency: from" }), 5);
+  await enter(page.getByRole("textbox", { name: "Latency: from" }), 5);
   await button(page, "Change a single link…").click();
 
   const network = await openTab(page, words.networkPanel);
   const cell = (name) => button(network, new RegExp(`^${name}: .*latency 5–50 ms`));
   await button(network, /^S1 to S2: /).click();
   const form = network.getByRole("group", { name: "S1 to S2" });
-  await form.getByRole("spinbutton").nth(1).fill("50");
+  await form.getByRole("checkbox").uncheck();
+  await form.getByRole("textbox").nth(1).fill("50");
   await button(form, words.set).click();
   await cell("S1 to S2").waitFor();
   await form.getByRole("checkbox").check();
@@ -333,7 +334,7 @@ walk("fields and tabs show the current state", async (page) => {
   await cell("S2 to S1").waitFor();
   await page.mouse.click(...(await between(page, "S2", "S3")));
   await pick(page, words.setUpLink);
-  await dialog(page).getByRole("spinbutton", { name: words.lossShare }).fill("30");
+  await enter(dialog(page).getByRole("textbox", { name: words.lossShare }), 30);
   await page.keyboard.press("Escape");
   for (const link of ["S2 to S3", "S3 to S2"]) await button(network, new RegExp(`^${link}: .*loss 30 %`)).waitFor();
 

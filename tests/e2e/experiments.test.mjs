@@ -165,5 +165,5 @@ walk("twelve entries do not fold, and stay beside the editor", async (page) => {
   await counts(page.locator(".logs [data-entry^='1-']"), 12);
   await fromMenu(page, words.edit);
   await isSeen(page.locator("[data-entry='5-12']"));
-  await counts(page.getByRole("spinbutton", { name: words.goToIndex }), 0);
+  await counts(page.getByRole("textbox", { name: words.goToIndex }), 0);
 }, LAPTOP);

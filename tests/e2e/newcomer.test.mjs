@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
-import { becomes, button, counts, drawn, everywhere, fromMore, link, node, reads, region, stand, words } from "./user.mjs";
+import { becomes, button, counts, drawn, everywhere, fromMore, link, moment, node, reads, region, stand, words } from "./user.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, isFirstVisit: true, reducedMotion: "reduce" };
 
 for (const locale of ["en", "es"]) {
-  walk(`a phone shows the ring, the logs and the form without scrolling: ${locale}`, async (page) => {
+  walk(`a phone shows the ring, the logs and the form without scrolling, and stands still: ${locale}`, async (page) => {
     const fitsAt = async (at) => {
       await page.evaluate((at) => [window.flotilla.pause(), window.flotilla.run_until(at)], at);
       await drawn(page);
@@ -21,15 +21,23 @@ for (const locale of ["en", "es"]) {
       });
     };
 
+    const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
+    const places = () => boxes(".stage, .beside-tabs button, .log-name, .act");
+
     await fitsAt(410_000);
+    assert(await page.locator(".phone-hint").evaluate(isInSight));
+    const atRest = await places();
     await page.locator("#write").tap();
     await fitsAt(600_000);
-    assert(await page.locator(".phone-hint").evaluate(isInSight));
+    assert.deepEqual(await places(), atRest);
+    const [client] = await boxes(".stage-stand");
 
-    await page.locator("#cut").tap();
-    await fitsAt(600_000);
-    await page.locator("#cut-off").tap();
-    await fitsAt(600_000);
+    for (const id of ["#cut", "#cut-off"]) {
+      await page.locator(id).tap();
+      await fitsAt(600_000);
+      assert.deepEqual(await places(), atRest, id);
+    }
+    assert.deepEqual((await boxes(".stage-stand"))[0], client);
     assert(await page.locator(".client-choice").evaluate(isInSight));
 
     // A second leader moves no control.
@@ -39,8 +47,28 @@ for (const locale of ["en", "es"]) {
   }, { ...PHONE, locale });
 }
 
-walk("a phone reaches the actions of a server without a long press", async (page) => {
+walk("a phone reaches the actions of a server without a long press, and a tap outside only closes", async (page) => {
   await stand(page, 410_000);
+  await page.locator("#write").tap();
+  await stand(page, 600_000);
+  const before = await moment(page);
+  const headline = page.locator(".narration button");
+  const cases = [
+    [() => page.locator("#views").tap(), node(page, "S2")],
+    [() => button(page, words.more).tap(), headline],
+    [() => node(page, "S3").click({ button: "right" }), headline],
+    [() => fromMore(page, "Change the members…"), page.locator(".play")],
+  ];
+  const opened = page.locator("[role=menu], dialog");
+  for (const [open, under] of cases) {
+    const { x, y, width, height } = await under.boundingBox();
+    await open();
+    await opened.waitFor();
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
+    await counts(opened, 0);
+    assert.deepEqual(await moment(page), before);
+  }
+
   await counts(page.locator(".stage-more:visible"), 0);
   await fromMore(page, "Actions for S2");
   await button(page, "Pause: S2").tap();

@@ -55,7 +55,7 @@ const VIEWS = ["Cluster", "Messages", "Clients", "Metrics"];
 const ON_A_DESKTOP = [[[], [...VIEWS, words.timers, words.variables, "Legend", words.crashLeader]], [["Details"], TABS], ...settings()];
 const ON_A_PHONE = [[["Cluster"], VIEWS], [["More"], [words.crashLeader]], [["Menu", "Details"], TABS], ...settings("Menu")];
 
-const ROLES = ["button", "menuitem", "menuitemradio", "tab", "slider", "textbox", "searchbox", "spinbutton", "checkbox"];
+const ROLES = ["button", "menuitem", "menuitemradio", "tab", "slider", "textbox", "searchbox", "checkbox"];
 
 function control(page, name) {
   const all = ROLES.map((role) => page.getByRole(role, { name, exact: true }));

@@ -47,7 +47,7 @@ walk("the lab works with the keyboard alone", async (page) => {
   await stand(page, 1_000_000, 'title = "Long"\n[[step]]\nload = { clients = 2, rate = 100, keys = 2, writes = 1.0, until = "1s" }');
   await button(page, words.write).press("Enter");
   await stand(page, 1_200_000);
-  await tabTo(page, page.getByRole("spinbutton", { name: words.goToIndex }));
+  await tabTo(page, page.getByRole("textbox", { name: words.goToIndex }));
   await page.getByRole("tooltip").getByText(/^index The position of an entry/).waitFor();
   await page.keyboard.press("Escape");
   await goes(page.getByRole("tooltip"));

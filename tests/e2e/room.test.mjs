@@ -227,7 +227,7 @@ for (const [where, options, most] of [["a laptop", LAPTOP, 31], ["a phone", PHON
 
   walk(`the marks take one row, and a note covers nothing on ${where}`, async (page) => {
     await page.evaluate(() => (location.hash = "figure/conflict"));
-    const fold = button(page, /^\d (settings|more)$/);
+    const fold = button(page, /^\d (settings|more|in effect)$/);
     await fold.waitFor();
     const marks = await boxes(page.locator(".effect"));
     assert(marks.every(({ top }) => top < marks[0].bottom));

@@ -21,7 +21,7 @@ walk("load, random faults and network settings apply and undo", async (page) => 
   await showView(page, words.metrics);
   await button(page, "Settings of the load…").click();
   const load = page.getByRole("group", { name: words.beginLoad });
-  const rate = load.getByRole("spinbutton", { name: words.operationsASecond });
+  const rate = load.getByRole("textbox", { name: words.operationsASecond });
   await enter(rate, 1001);
   await reads(load.getByRole("alert"), /^Enter a number from 0.01 to 1000/);
   await enter(rate, 100);
@@ -35,6 +35,9 @@ walk("load, random faults and network settings apply and undo", async (page) => 
   await button(page, "Undo “stop the load”").click();
 
   // A running load follows its settings.
+  await enter(rate, 10);
+  await button(page, "Undo the new setting").click();
+  await hasValue(rate, "100");
   await enter(rate, 10);
   await button(page, /^End: load: 10 a second/).waitFor();
   await stand(page, 4_000_000);
@@ -60,8 +63,10 @@ walk("load, random faults and network settings apply and undo", async (page) => 
   await stand(page, 0, 'title = "T"');
   await fromMore(page, words.setUpNetwork);
   await hasFocus(button(page, /^Network/));
-  const loss = page.getByRole("spinbutton", { name: words.lossShare });
-  await enter(loss, 100);
+  const loss = page.getByRole("textbox", { name: words.lossShare });
+  // A click selects the old value.
+  await loss.click();
+  await page.keyboard.type("100\n");
   // Where every message is lost nobody is elected.
   await stand(page, 3_000_000);
   assert.equal((await state(page)).leader, null);
@@ -77,8 +82,22 @@ walk("a setting starts a new run, Undo returns, and violations are named", async
   const own = await moment(page);
 
   const panel = await openSettings(page, "Elections");
+  const heartbeat = panel.getByRole("textbox", { name: /^Heartbeat/ });
+  await heartbeat.click();
+  await page.mouse.wheel(0, 100);
+  await hasValue(heartbeat, "50");
+  await enter(heartbeat, "1,000");
+  await reads(panel.getByRole("alert"), /can mean 1000 or 1\./);
+  await heartbeat.press("Escape");
+  await hasValue(heartbeat, "50");
+  await counts(panel.getByRole("alert"), 0);
+  await enter(heartbeat, "1,5 s");
+  await hasValue(heartbeat, "1500");
+  await panel.getByText(/can time out between two heartbeats/).waitFor();
+  await button(page, /^Undo/).click();
+
   const seed = panel.getByRole("textbox", { name: words.seed });
-  const [low, high] = ["from", "to"].map((end) => page.getByRole("spinbutton", { name: `Election timeout: ${end}` }));
+  const [low, high] = ["from", "to"].map((end) => page.getByRole("textbox", { name: `Election timeout: ${end}` }));
   await enter(seed, "18446744073709551616");
   await reads(panel.getByRole("alert"), /^Enter a whole number/);
   await enter(low, 400);

@@ -140,8 +140,10 @@ walk("the mouse and the keyboard decide the race", async (page) => {
 
 walk("a finger decides the race", async (page) => {
   await stand(page, 1_020_000, afterCrash(3));
-  await counts(page.locator(".timer-handle"), 0);
+  await counts(page.locator(".timer-handle"), 2);
   const place = await tab(page, words.timers).boundingBox();
+  await tab(page, words.logs).tap();
+  await counts(page.locator(".timer-handle"), 0);
   await tab(page, words.timers).tap();
   await counts(page.locator(".timer-handle"), 2);
   assert.deepEqual(await tab(page, words.timers).boundingBox(), place);

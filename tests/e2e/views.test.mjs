@@ -105,7 +105,7 @@ walk("the logs fold 10,000 entries and keep their difference in sight", async (p
   await reads(logs.locator(".log-index.differs").first(), /^7001\b/);
   await counts(logs.locator(".entry.differs"), 0);
   await counts(logs.getByRole("img", { name: /^entries \d+–6999, term 1$/ }), 3);
-  await logs.getByRole("spinbutton", { name: words.goToIndex }).fill("5000");
+  await logs.getByRole("textbox", { name: words.goToIndex }).fill("5000");
   await page.keyboard.press("Enter");
   await counts(entry(5_000), 3);
   await counts(entry(9_999), 0);
@@ -177,7 +177,11 @@ walk("the network view shows and edits links and messages", async (page) => {
     await hasFocus(cell(from, to).and(page.locator("[tabindex='0']")));
   }
   const form = network.getByRole("group", { name: "S1 to S2" });
-  await form.getByRole("spinbutton", { name: words.lossShare }).fill("12.5");
+  await button(form, "Cut S1 ↔ S2").click();
+  await is("S2", "S1", / cut/);
+  await button(form, "Heal S1 ↔ S2").click();
+  await form.getByRole("checkbox", { name: "Both directions" }).uncheck();
+  await form.getByRole("textbox", { name: words.lossShare }).fill("12.5");
   await button(form, words.set).click();
   await is("S1", "S2", /loss 12.5 %$/);
   await button(form, words.asNetwork).click();

@@ -99,6 +99,12 @@ impl ClusterSettings {
         self
     }
 
+    /// `true` if an election timer can run out between two heartbeats of a healthy leader.
+    pub fn has_late_heartbeats(&self) -> bool {
+        let raft = &self.config.raft;
+        raft.heartbeat >= raft.election_timeout.low() && !self.by_step.has_manual_timeouts
+    }
+
     /// The script of a new run.
     pub(crate) fn script(self) -> Scenario {
         let verbs = StepSettings::of(&self.config).steps_to(self.by_step);

@@ -7,6 +7,7 @@ mod keys;
 mod menu;
 mod notes;
 mod notice;
+mod outside_press;
 mod preferences;
 mod sheets;
 mod shortcuts;
@@ -19,6 +20,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::settings::SettingsSubject;
 use keys::{use_input_method, use_keys};
+use outside_press::use_outside_press;
 use preferences::use_preferences;
 use yew::prelude::*;
 
@@ -60,6 +62,7 @@ pub(crate) fn Shell(ShellProps { app }: &ShellProps) -> Html {
     use_audience(bench.is_presented());
     use_screen_focus(app);
 
+    use_outside_press();
     use_input_method();
     use_keys(Callback::from({
         let bench = bench.clone();

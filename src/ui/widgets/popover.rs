@@ -1,12 +1,12 @@
 //! Panels that float over the page: one that a button opens, and a menu at a point.
 //!
-//! The browser's `popover` attribute puts them on top, and the style sheet anchors them.
+//! The browser's `popover` attribute puts them on top, and the style sheet anchors them. The shell closes them at a
+//! press elsewhere.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, Node};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::hooks::use_document_event;
 use super::menu::{Item, Menu, focus};
 use super::point::Point;
 use crate::ui::widgets::dom;
@@ -33,10 +33,7 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
     use_effect_with((*is_open, panel.clone()), |(_, panel)| focus_first(panel));
     let ontoggle = use_callback(is_open.setter(), {
         let panel = panel.clone();
-        move |_: Event, is_open| {
-            let panel = panel.cast::<Element>();
-            is_open.set(panel.is_some_and(|panel| panel.matches(":popover-open") == Ok(true)));
-        }
+        move |_: Event, is_open| is_open.set(is_shown(&panel))
     });
     let panel_id = format!("{}-panel", props.id);
     html! {
@@ -79,14 +76,12 @@ pub(crate) struct ContextMenuProps {
     pub(crate) at: Point,
     pub(crate) items: Vec<Item>,
     pub(crate) on_close: Callback<()>,
-    /// Takes the place of `on_close` when a button or a finger goes down elsewhere.
-    pub(crate) on_press_outside: Callback<()>,
     /// Stands between the sentence and the items.
     #[prop_or_default]
     pub(crate) children: Html,
 }
 
-/// A menu beside a point. It closes itself: the browser would close an automatic popover as soon as the button or
+/// A menu beside a point. Its popover is manual: the browser would close an automatic one as soon as the button or
 /// finger that opened it lifts.
 #[component]
 pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
@@ -103,20 +98,6 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
         focus_first(panel);
     });
 
-    let on_press = use_callback(
-        (panel.clone(), props.on_press_outside.clone()),
-        |event: Event, (panel, on_close)| {
-            let target = event.target_dyn_into::<Node>();
-            if panel
-                .get()
-                .is_some_and(|panel| !panel.contains(target.as_ref()))
-            {
-                on_close.emit(());
-            }
-        },
-    );
-    use_document_event("pointerdown", on_press);
-
     let leave = props
         .on_close
         .reform(move |()| opener.iter().for_each(focus));
@@ -125,6 +106,15 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
         let on_pick = item.on_pick.clone();
         item.on_pick = leave.reform(move |()| on_pick.emit(()));
     }
+    let ontoggle = {
+        let panel = panel.clone();
+        let leave = leave.clone();
+        move |_: Event| {
+            if !is_shown(&panel) {
+                leave.emit(());
+            }
+        }
+    };
     let onkeydown = move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Escape" | "Tab") {
             event.prevent_default();
@@ -136,13 +126,18 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
     html! {
         <>
             <i class="menu-anchor" style={format!("left: {}px; top: {}px", props.at.x as i32, props.at.y as i32)}></i>
-            <div ref={panel} class="popover stage-menu" popover="manual" {onkeydown}>
+            <div ref={panel} class="popover stage-menu" popover="manual" {onkeydown} {ontoggle}>
                 if let Some(about) = &props.about { <p tabindex={items.is_empty().then_some("-1")}>{ about }</p> }
                 { props.children.clone() }
                 if !items.is_empty() { <Menu label={&props.label} {items} /> }
             </div>
         </>
     }
+}
+
+fn is_shown(panel: &NodeRef) -> bool {
+    let panel = panel.cast::<Element>();
+    panel.is_some_and(|panel| panel.matches(":popover-open") == Ok(true))
 }
 
 fn focus_first(panel: &NodeRef) {

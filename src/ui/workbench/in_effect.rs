@@ -7,20 +7,24 @@ use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::settings::Setting;
 use flotilla_simulator::sim::{ClockRate, Config, SpanRange};
-use flotilla_text::i18n::{catalogue, labelled, width_in_letters};
+use flotilla_text::i18n::{Lang, catalogue, labelled, list_with_and, width_in_letters};
 use yew::prelude::*;
 
 use super::Workbench;
 use super::settings::{SettingsTexts, label};
-use crate::ui::widgets::hooks::{CLUSTER, focus, use_act};
+use crate::ui::widgets::hooks::{CLUSTER, focus, use_act, use_size};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::number::percent;
 use crate::ui::widgets::popover::Dropdown;
 use crate::ui::widgets::settings_link::SettingsLink;
 use crate::ui::widgets::text::{Decimal, use_lang};
 
-/// The padding of a mark is as wide as so many letters.
-const MARK_PADDING: usize = 6;
+/// The widths of a letter, of the rest of a mark, and of the mark that holds the folded ones, in pixels.
+const LETTER: f64 = 6.8;
+const MARK_PADDING: f64 = 36.0;
+const FOLD: f64 = 104.0;
+/// A remark names so many marks, and counts the others.
+const NAMED_MAX: usize = 3;
 
 catalogue! {
     EffectTexts {
@@ -28,6 +32,9 @@ catalogue! {
         settings(count: usize): "{count} setting" | "{count} settings" for count;
         /// The marks that have no room.
         more(count: usize): "{count} more";
+        /// No mark has room.
+        all(count: usize): "{count} in effect";
+        quoted(mark: &str): "“{mark}”";
         /// `mark` is a label such as "random faults".
         end(mark: &str): "End: {mark}";
         /// The other requests of the load are reads.
@@ -118,6 +125,17 @@ impl EffectTexts {
     }
 }
 
+/// The labels of these marks, for a sentence.
+pub(super) fn mark_names(conditions: &[InEffect], lang: Lang) -> String {
+    let texts = EffectTexts::new(lang);
+    let (named, others) = conditions.split_at(conditions.len().min(NAMED_MAX));
+    let names = named
+        .iter()
+        .map(|&condition| texts.quoted(&texts.condition(condition)));
+    let count = (!others.is_empty()).then(|| texts.more(others.len()));
+    list_with_and(names.chain(count), lang)
+}
+
 impl Workbench {
     pub(super) fn in_effect(&self) -> Html {
         // The settings of a recorded run are unknown.
@@ -138,19 +156,7 @@ impl Workbench {
             .filter(|_| self.is_lab());
         html! {
             <EffectMarks {waiting_leader} conditions={Vec::from_iter(conditions)} config={ByAddress::new(&self.run.config)}
-                may_change={self.tools.has_own_run()} letters={self.letters_for_marks()} />
-        }
-    }
-
-    const fn letters_for_marks(&self) -> usize {
-        let window = self.arrangement.window;
-        let has_panel = self.arrangement.details.tab.is_some() || self.is_experiment;
-        if window.is_narrow || window.is_tight && has_panel {
-            40
-        } else if window.is_tight || has_panel {
-            70
-        } else {
-            110
+                may_change={self.tools.has_own_run()} />
         }
     }
 }
@@ -163,8 +169,6 @@ struct EffectMarksProps {
     waiting_leader: Option<NodeId>,
     /// `true` if *Settings* can start a new run.
     may_change: bool,
-    /// The room in the row, beside the mark that holds the rest.
-    letters: usize,
 }
 
 /// A component, so that the settings are not compared in each frame.
@@ -201,23 +205,36 @@ fn EffectMarks(props: &EffectMarksProps) -> Html {
         marks.push((setting_mark(setting, &label, props), label));
     }
 
-    // Several settings always fold.
-    let (mut marks, labels): (Vec<_>, Vec<_>) = marks.into_iter().unzip();
-    let unfolded = marks.len()
-        - if settings.len() > 1 {
-            settings.len()
-        } else {
-            0
-        };
-    let folded = marks.split_off(fitting_marks(&labels[..unfolded], props.letters));
-    let name = if folded.len() == settings.len() {
+    html! { <MarkRow {marks} settings={settings.len()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct MarkRowProps {
+    /// Each has its label.
+    marks: Vec<(Html, String)>,
+    /// So many of the last marks lead to *Settings*.
+    settings: usize,
+}
+
+/// Shows each mark whole, or folds it.
+#[component]
+fn MarkRow(props: &MarkRowProps) -> Html {
+    let texts = EffectTexts::new(use_lang());
+    let row = use_node_ref();
+    let room = use_size(&row).map_or(0.0, |(width, _)| width);
+
+    let (mut marks, labels): (Vec<_>, Vec<_>) = props.marks.iter().cloned().unzip();
+    let folded = marks.split_off(shown_marks(&labels, props.settings, room));
+    let name = if folded.len() == props.settings {
         texts.settings(folded.len())
+    } else if marks.is_empty() {
+        texts.all(folded.len())
     } else {
         texts.more(folded.len())
     };
 
     html! {
-        <div class="in-effect" role="group" aria-label={texts.title()}>
+        <div ref={row} class="in-effect" role="group" aria-label={texts.title()}>
             <>{ for marks }</>
             if !folded.is_empty() {
                 <Dropdown id="effects" class="effect is-fold" panel={move |()| html! { <div class="stack-dense">{ for folded.clone() }</div> }}>
@@ -228,14 +245,21 @@ fn EffectMarks(props: &EffectMarksProps) -> Html {
     }
 }
 
-/// The first mark always stays in the row.
-fn fitting_marks(labels: &[String], letters: usize) -> usize {
-    let mut taken = 0;
-    let fitting = labels.iter().take_while(|label| {
-        taken += width_in_letters(label) + MARK_PADDING;
-        taken <= letters
-    });
-    fitting.count().max(1).min(labels.len())
+/// The number of marks that stay in a row of this width. Several settings always fold, and one mark never folds alone.
+fn shown_marks(labels: &[String], settings: usize, room: f64) -> usize {
+    let fitting = |room: f64| {
+        let mut taken = 0.0;
+        let fitting = labels.iter().take_while(|label| {
+            taken += LETTER * width_in_letters(label) as f64 + MARK_PADDING;
+            taken <= room
+        });
+        fitting.count()
+    };
+
+    if labels.len() == 1 || settings < 2 && fitting(room) == labels.len() {
+        return labels.len();
+    }
+    fitting(room - FOLD).min(labels.len() - settings.max(2))
 }
 
 fn condition_mark(label: &str, on_end: Option<Callback<MouseEvent>>, texts: EffectTexts) -> Html {

@@ -29,6 +29,11 @@ impl Workbench {
         self.arrangement.window.is_phone && self.is_lab()
     }
 
+    /// `true` if the timers of a race take the place of the logs. The user's own choice of a tab goes first.
+    pub(super) fn follows_race(&self) -> bool {
+        self.is_phone_lab() && self.arrangement.beside.is_none() && !self.session.tells_of_logs()
+    }
+
     /// A button for the header. It names the shown view, and opens the list of all.
     pub(crate) fn view_menu(&self) -> Html {
         let items = VIEWS.map(|view| {
@@ -48,12 +53,13 @@ impl Workbench {
         }
     }
 
-    /// A finger cannot hover, so one line under the ring says what a tap does, also on a tablet. A cut needs that line for its buttons.
+    /// A finger cannot hover, so one line says what a tap does, also on a tablet. A phone lends it the line of the requests.
     pub(super) fn phone_hint(&self) -> Html {
         let has_cut = self.arrangement.cut.is_some() || !self.view.cuts.is_empty();
         let needs_hint = self.is_phone_lab() || self.is_lab() && is_touch_screen();
         let shows_ring = self.arrangement.main_view == MainView::Cluster;
-        if !needs_hint || !shows_ring || has_cut || !self.has_few_actions() {
+        let is_line_taken = self.is_phone_lab() && !self.view.requests.is_empty();
+        if !needs_hint || !shows_ring || has_cut || is_line_taken || !self.has_few_actions() {
             return Html::default();
         }
 

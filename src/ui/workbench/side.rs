@@ -58,13 +58,13 @@ impl Workbench {
                         .timers(self.is_lab() || self.is_experiment || is_presented),
                     session: self.session.clone(),
                     on_act: self.on_act.clone(),
-                    has_settings: self.has_settings(),
+                    has_settings: self.has_settings() && !self.is_phone_at_start(),
                 }),
                 BesideTab::Variables => BesideContent::Variables(self.session.all_variables()),
             });
         Some(Beside {
             content,
-            is_chosen: chosen.is_some(),
+            is_chosen: chosen.is_some() || usual == BesideTab::Timers && self.follows_race(),
             is_optional: is_presented,
             on_choose: self.arrangement.on_beside.clone(),
         })

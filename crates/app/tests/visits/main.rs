@@ -40,6 +40,7 @@ mod settings;
 mod slides;
 mod story;
 mod timers;
+mod typed_numbers;
 mod views;
 mod watching;
 mod what_if;

@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::details::SETTINGS;
+use flotilla_app::in_effect::InEffect;
 use flotilla_app::screen::Sheet;
 use flotilla_app::session::act::{Act, change_settings};
 use flotilla_app::session::view::{Remark, UndoTarget};
 use flotilla_app::settings::{ClusterSettings, SettingsSubject, StartingPoint};
-use flotilla_raft::{Span, Time};
+use flotilla_raft::{NodeId, Span, Time};
 use flotilla_simulator::scenario::Verb;
-use flotilla_simulator::sim::{ENDLESS, LoadConfig, Probability, ReadFrom};
+use flotilla_simulator::sim::{Activity, ENDLESS, LoadConfig, NodeChange, Probability, ReadFrom};
 
 use crate::browser::{Tab, own_steps};
 use crate::controls::world;
@@ -146,6 +147,78 @@ fn start_again_keeps_the_settings_and_drops_the_rest() {
     assert_eq!(tab.app.settings(), before);
     assert!(has_all_steps(&tab) && !run.under_load && !run.in_chaos);
     assert_eq!((tab.seed(), own_steps(tab.app.session())), (7, Vec::new()));
+}
+
+#[test]
+fn start_again_names_the_marks_that_it_drops() {
+    let mut tab = Tab::new();
+    tab.run_for(500);
+    set_all_steps(&mut tab);
+    let hanging = InEffect::HangingDisk(NodeId::from_index(1));
+    tab.act(Act::Do(Verb::Node {
+        nodes: NodeId::from_index(1).into(),
+        change: Some(NodeChange {
+            disk_hangs: Some(true),
+            ..NodeChange::NONE
+        }),
+    }));
+
+    tab.send(Msg::StartAgain);
+    assert_eq!(remark(&tab), Some(Remark::NewRunWithout(vec![hanging])));
+}
+
+fn load(interval_millis: u64) -> Act {
+    Act::Do(Verb::Load(LoadConfig {
+        interval: Span::from_millis(interval_millis),
+        ..LoadConfig::until(ENDLESS)
+    }))
+}
+
+fn load_interval(tab: &Tab) -> Option<Span> {
+    world(tab).load().map(|load| load.interval)
+}
+
+#[test]
+fn new_rate_of_a_load_is_one_undo_and_one_redo() {
+    for is_reloaded in [false, true] {
+        let mut tab = Tab::new();
+        tab.run_for(500);
+        tab.act(load(20));
+        for interval in [50, 100] {
+            tab.run_for(100);
+            tab.act(Act::Do(Verb::Stop(Activity::Load)));
+            tab.act(load(interval));
+        }
+        if is_reloaded {
+            tab.reload();
+        }
+
+        for interval in [50, 20] {
+            assert_eq!(tab.app.session().time().undo, Some(UndoTarget::Change));
+            tab.act(Act::Undo);
+            assert_eq!(load_interval(&tab), Some(Span::from_millis(interval)));
+            assert_eq!(remark(&tab), Some(Remark::ChangeUndone));
+        }
+        for interval in [50, 100] {
+            assert_eq!(tab.app.session().time().redo, Some(UndoTarget::Change));
+            tab.act(Act::Redo);
+            assert_eq!(load_interval(&tab), Some(Span::from_millis(interval)));
+            assert_eq!(remark(&tab), Some(Remark::ChangeRedone));
+        }
+    }
+}
+
+#[test]
+fn load_that_is_switched_off_and_on_takes_two_undos() {
+    let mut tab = Tab::new();
+    tab.run_for(500);
+    tab.act(load(20));
+    tab.run_for(100);
+    tab.act(Act::Do(Verb::Stop(Activity::Load)));
+    tab.act(load(20));
+
+    tab.act(Act::Undo);
+    assert_eq!(load_interval(&tab), None);
 }
 
 #[test]

@@ -6,9 +6,6 @@ mod grouping;
 pub(crate) mod menu_text;
 pub(crate) mod menus;
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use flotilla_app::session::RunId;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
@@ -19,7 +16,6 @@ use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_text::i18n::say;
 use flotilla_timeline::BranchId;
-use gloo_events::EventListener;
 pub(crate) use grouping::Grouping;
 use menu_text::MenuText;
 use menus::Menus;
@@ -30,7 +26,6 @@ use crate::ui::views::inspector::ValueRenderer;
 use crate::ui::views::operations::ClientCard;
 use crate::ui::views::stage::texts::SceneTexts;
 use crate::ui::views::stage::{Press, StageCanvas};
-use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{FrameRequest, use_frames_while, use_is_twin};
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::popover::ContextMenu;
@@ -89,19 +84,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     });
     use_frames_while(open.is_some(), on_frame);
 
-    let after_click = use_mut_ref(|| None);
-    let on_press = use_callback((props.clone(), open.setter()), {
-        let after_click = after_click.clone();
-        move |pressed, (props, open)| {
-            if matches!(pressed, Press::Flight(..)) {
-                after_click.take();
-            }
-            open.set(press(props, pressed));
-        }
+    let on_press = use_callback((props.clone(), open.setter()), |pressed, (props, open)| {
+        open.set(press(props, pressed));
     });
     let menu = open
         .as_ref()
-        .map(|(subject, at)| context_menu(props, subject, *at, &on_close, after_click));
+        .map(|(subject, at)| context_menu(props, subject, *at, &on_close));
 
     let is_twin = use_is_twin();
     let client_card = use_callback(
@@ -131,7 +119,6 @@ fn context_menu(
     subject: &MenuSubject,
     at: Point,
     on_close: &Callback<()>,
-    after_click: Rc<RefCell<Option<EventListener>>>,
 ) -> Html {
     let menus = &props.menus;
     let (label, about, items) = match *subject {
@@ -157,22 +144,11 @@ fn context_menu(
         MenuSubject::Server(_) | MenuSubject::Link(..) => Html::default(),
     };
 
-    // If the run resumed as the pointer goes down, *Play* would turn into *Pause* under it.
     let deselect = deselect_message(props, subject);
-    let on_press_outside = on_close.reform({
-        let deselect = deselect.clone();
-        move |()| {
-            let deselect = deselect.clone();
-            after_click.replace(
-                dom::document()
-                    .map(|page| EventListener::once(&page, "click", move |_| deselect.emit(()))),
-            );
-        }
-    });
     let on_close = on_close.reform(move |()| deselect.emit(()));
     html! {
         if about.is_some() || !items.is_empty() {
-            <ContextMenu {label} {about} {at} {items} {on_close} {on_press_outside}>{ fields }</ContextMenu>
+            <ContextMenu {label} {about} {at} {items} {on_close}>{ fields }</ContextMenu>
         }
     }
 }

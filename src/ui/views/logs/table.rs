@@ -25,6 +25,7 @@ use super::entry::{fold_mark, snapshot_mark};
 use super::texts::LogsTexts;
 use crate::ui::widgets::arrows::move_focus_in_table;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::form::typed_whole;
 use crate::ui::widgets::hooks::{length, use_kept_focus, use_media, use_size, wake};
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::widgets::theme::{term_style, use_theme};
@@ -231,7 +232,13 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     let steady = use_mut_ref(SteadyTable::default);
 
     let first_opened = opened.filter(|index| content.span.contains(index));
-    let needs = content.needs(first_opened, is_window_large);
+    let mut needs = content.needs(first_opened, is_window_large);
+    // On a phone, a river runs along the edge between two rows, so that a cut pushes no row aside.
+    let is_phone = use_media("(max-width: 600px)");
+    let has_thin_rivers = is_phone && content.beside.is_some();
+    if has_thin_rivers {
+        needs.rivers = 0;
+    }
     let size = (width / unit, height / unit);
     let mut measures = steady.borrow_mut().layout(&needs, size, &content.play);
 
@@ -271,6 +278,7 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
         measures.is_compact.then_some("is-compact"),
         (measures.form == EntryForm::SmallLine).then_some("has-small-entries"),
         (measures.form == EntryForm::TwoLines).then_some("is-stacked"),
+        has_thin_rivers.then_some("has-thin-rivers"),
         (!content.has_indices).then_some("no-indices"),
     );
     let root_class = classes!(
@@ -651,12 +659,15 @@ impl FoldedTable<'_> {
     fn foot(&self, is_opened: bool) -> Html {
         let (first, last) = self.content.span.clone().into_inner();
         let shift = self.content.index_shift;
+        let lang = self.texts.lang();
         let on_open = self.on_open.clone();
         let onkeydown = move |event: KeyboardEvent| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            if event.key() == "Enter" && input.value_as_number().is_finite() {
-                let index = (input.value_as_number() as u64).saturating_add(shift);
-                on_open.set(Some(index.clamp(first, last)));
+            input.set_custom_validity("");
+            if event.key() == "Enter"
+                && let Some(index) = typed_whole(&input, (first - shift, last - shift), lang)
+            {
+                on_open.set(Some(index + shift));
                 input.set_value("");
             }
         };
@@ -667,7 +678,7 @@ impl FoldedTable<'_> {
                 if self.content.is_long() {
                     <label data-term="index">
                         { self.texts.go_to() }
-                        <input type="number" placeholder={self.numbers(&self.content.span)} enterkeyhint="go" {onkeydown} />
+                        <input type="text" inputmode="numeric" placeholder={self.numbers(&self.content.span)} enterkeyhint="go" {onkeydown} />
                     </label>
                 }
                 if is_opened { { button("quiet", self.texts.jump(), Callback::from(move |_| on_open.set(None))) } }

@@ -20,14 +20,12 @@ pub(crate) struct LinkFormProps {
     pub(crate) network: NetworkConfig,
     /// The conditions that override the network's.
     pub(crate) overrides: Option<NetworkChange>,
+    /// `true` if the opposite direction has such conditions.
+    pub(crate) has_overrides_back: bool,
     pub(crate) cut: bool,
 }
 
-fn fields<'a>(
-    link: &'a mut NetworkConfig,
-    both: &'a mut bool,
-    texts: NetworkTexts,
-) -> Vec<FormField<'a>> {
+fn fields(link: &mut NetworkConfig, texts: NetworkTexts) -> Vec<FormField<'_>> {
     vec![
         field(
             "latency",
@@ -35,8 +33,11 @@ fn fields<'a>(
             FormValue::Range(&mut link.latency, 0.0),
         ),
         field("loss", texts.loss(), FormValue::percent(&mut link.loss)),
-        field("both", texts.both(), FormValue::Switch(both)),
     ]
+}
+
+fn both_field(both: &mut bool, texts: NetworkTexts) -> FormField<'_> {
+    field("both", texts.both(), FormValue::Switch(both))
 }
 
 #[component]
@@ -46,12 +47,13 @@ pub(crate) fn LinkForm(
         to,
         network,
         overrides,
+        has_overrides_back,
         cut,
     }: &LinkFormProps,
 ) -> Html {
     let on_act = use_act();
     let texts = NetworkTexts::new(use_lang());
-    let both = use_state_eq(|| false);
+    let both = use_state_eq(|| true);
 
     // In a low panel, the form opens out of sight, so scroll to it.
     let cut_button = use_node_ref();
@@ -79,17 +81,21 @@ pub(crate) fn LinkForm(
     });
 
     let name = texts.link(&from.to_string(), &to.to_string());
+    let arrow = if *both { "↔" } else { "→" };
+    let ends = format!("{from} {arrow} {to}");
+    let can_reset = overrides.is_some() || *both && has_overrides_back;
     let content = html! {
         <fieldset class="stack-dense">
             <legend>{ name }</legend>
+            { rows(&[both_field(&mut { *both }, texts)], texts.lang()) }
             <button ref={cut_button} type="button" class="primary" onclick={on_act.reform(move |_| toggle.clone())}>
-                { if cut { texts.heal_it() } else { texts.cut_it() } }
+                { if cut { texts.heal_it(&ends) } else { texts.cut_it(&ends) } }
             </button>
-            { rows(&fields(&mut { shown }, &mut { *both }, texts), texts.lang()) }
+            { rows(&fields(&mut { shown }, texts), texts.lang()) }
             <small>{ texts.loss_of_clients() }</small>
             <div class="buttons">
                 <button type="submit">{ texts.set() }</button>
-                <button type="button" disabled={overrides.is_none() && !*both} onclick={set.reform(move |event: MouseEvent| {
+                <button type="button" disabled={!can_reset} onclick={set.reform(move |event: MouseEvent| {
                     FilledForm::around(&event, texts.lang()).reset();
                     None
                 })}>{ texts.reset() }</button>
@@ -101,7 +107,8 @@ pub(crate) fn LinkForm(
     let on_event = Callback::from(move |form: FilledForm| {
         let mut typed = shown;
         let mut is_both = *both;
-        let is_valid = form.read(fields(&mut typed, &mut is_both, texts));
+        form.read(vec![both_field(&mut is_both, texts)]);
+        let is_valid = form.read(fields(&mut typed, texts));
         both.set(is_both);
 
         if form.is_submitted && is_valid {

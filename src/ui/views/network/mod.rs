@@ -92,11 +92,12 @@ fn link(props: &NetworkProps, chosen: &UseStateHandle<Option<(NodeId, NodeId)>>)
     };
 
     let overrides = props.overrides(from, to);
+    let has_overrides_back = props.overrides(to, from).is_some();
     let network = props.network;
     let cut = props.is_cut(from, to);
     // The key discards typed values when the link changes.
     let key = format!("{from} {to}");
-    html! { <LinkForm {key} {from} {to} {overrides} {network} {cut} /> }
+    html! { <LinkForm {key} {from} {to} {overrides} {has_overrides_back} {network} {cut} /> }
 }
 
 fn matrix(

@@ -18,13 +18,14 @@ catalogue! {
         hint: "A row sends to a column. Click or tap a cell to cut or change that link. A number counts the messages in flight.";
         latency: "Latency";
         loss: "Loss";
-        loss_of_clients: "Below 100 %, the connection of a client beside a server survives the loss: it sends again, as TCP does. A link that loses everything counts as cut for it.";
+        loss_of_clients: "Clients resend lost messages, so only a loss of 100 % cuts them off.";
         takes(range: &str): "latency {range} ms";
         loses(percent: Decimal): "loss {percent} %";
         both: "Both directions";
         set: "Set";
-        cut_it: "Cut";
-        heal_it: "Heal";
+        /// `link` is "S1 ↔ S2" or "S1 → S2", here and below.
+        cut_it(link: &str): "Cut {link}";
+        heal_it(link: &str): "Heal {link}";
         reset: "Use the network's settings";
         is_own: "This link has its own settings.";
         is_usual: "This link uses the network's settings.";

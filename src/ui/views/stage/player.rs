@@ -222,7 +222,9 @@ impl StagePlayer {
     }
 
     fn tip(&self, target: &HitTarget, shown: &Shown, frame: &Frame) -> Option<StageTip> {
-        if self.dragged.is_some() {
+        // The way to a resting message leads along its link, whose tip would cover it.
+        let has_resting_message = !frame.scene.is_playing && !frame.scene.flights.is_empty();
+        if self.dragged.is_some() || has_resting_message && matches!(target, HitTarget::Link(..)) {
             return None;
         }
 

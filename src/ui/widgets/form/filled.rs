@@ -1,5 +1,6 @@
 //! Reads a form, and shows the message of a wrong field.
 
+use flotilla_app::typed_number::{NumberLimits, NumberUnit, read_number, read_whole};
 use flotilla_simulator::sim::SpanRange;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FormData, HtmlFormElement, HtmlInputElement};
@@ -105,27 +106,18 @@ impl FilledForm {
 
         match field.value {
             FormValue::Number(shown, ..) if is_shown(shown) => {}
-            FormValue::Number(_, (least, most, _), mut set) => {
-                set(self.number(&input, least, most)?);
-            }
+            FormValue::Number(_, limits, mut set) => set(self.number(&input, limits)?),
             FormValue::Whole(shown, ..) if is_shown(shown as f64) => {}
-            FormValue::Whole(_, _, mut set) if input.check_validity() => {
-                set(input.value_as_number() as u64);
-            }
-            FormValue::Whole(_, (least, most), _) => {
-                return Err((input, texts.whole(least, most)));
-            }
+            FormValue::Whole(_, limits, mut set) => set(self.whole(&input, limits)?),
             FormValue::Range(range, least) => {
+                let limits = (least, MILLIS_MAX, NumberUnit::Millis);
                 let end = self.input(&upper(field.name)).unwrap_or(input.clone());
-                let low = span_of_millis(self.number(&input, least, MILLIS_MAX)?);
-                let high = span_of_millis(self.number(&end, least, MILLIS_MAX)?);
+                let low = span_of_millis(self.number(&input, limits)?);
+                let high = span_of_millis(self.number(&end, limits)?);
                 *range = SpanRange::new(low, high).ok_or((end, texts.order().to_owned()))?;
             }
             FormValue::Seed(seed, Some(_)) if text.trim().is_empty() => *seed = None,
-            FormValue::Seed(seed, _) => match text.trim().parse() {
-                Ok(typed) => *seed = Some(typed),
-                Err(_) => return Err((input, texts.whole(0, u64::MAX))),
-            },
+            FormValue::Seed(seed, _) => *seed = Some(self.whole(&input, (0, u64::MAX))?),
             // `maxlength` would cut a pasted text without a warning.
             FormValue::Text(value, (least, most)) => {
                 if (least..=most).contains(&text.chars().count()) {
@@ -146,13 +138,14 @@ impl FilledForm {
         Ok(())
     }
 
-    /// The browser checks the limits. `least` and `most` only appear in the message.
-    fn number(&self, input: &HtmlInputElement, least: f64, most: f64) -> Result<f64, FieldProblem> {
-        if !input.check_validity() {
-            let message = self.texts.number(Decimal(least), Decimal(most));
-            return Err((input.clone(), message));
-        }
-        Ok(input.value_as_number())
+    fn number(&self, input: &HtmlInputElement, limits: NumberLimits) -> Result<f64, FieldProblem> {
+        read_number(&input.value(), limits, self.texts.lang())
+            .map_err(|message| (input.clone(), message))
+    }
+
+    fn whole(&self, input: &HtmlInputElement, limits: (u64, u64)) -> Result<u64, FieldProblem> {
+        read_whole(&input.value(), limits, self.texts.lang())
+            .map_err(|message| (input.clone(), message))
     }
 }
 

@@ -1,15 +1,18 @@
 //! Forms. A form is a list of fields, and each field borrows its value. [`rows`] renders the list, and
-//! [`FilledForm::read`] writes the typed values back. Meanwhile the browser holds the text. It also checks the limits,
-//! and shows our message at a wrong field.
+//! [`FilledForm::read`] writes the typed values back. Meanwhile the browser holds the text, and shows our
+//! message at a wrong field.
 
 mod filled;
+mod number_field;
 
 pub(crate) use filled::FilledForm;
+use flotilla_app::typed_number::{NumberLimits, NumberUnit};
 use flotilla_raft::Span;
 use flotilla_simulator::sim::{Probability, SpanRange};
 use flotilla_text::i18n::{catalogue, labelled};
-use wasm_bindgen::prelude::wasm_bindgen;
-use web_sys::{Element, HtmlInputElement};
+pub(crate) use number_field::typed_whole;
+use number_field::{focus_without_caret, on_key, select_on_focus};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::number::{millis, percent, span_of_millis};
@@ -17,8 +20,6 @@ use super::text::{Decimal, Lang};
 
 catalogue! {
     FormTexts {
-        number(least: Decimal, most: Decimal): "Enter a number from {least} to {most}.";
-        whole(least: u64, most: u64): "Enter a whole number from {least} to {most}.";
         characters(least: usize, most: usize): "Type {least} to {most} characters.";
         order: "The maximum must be at least the minimum.";
         from: "from" as "range";
@@ -28,9 +29,6 @@ catalogue! {
 
 /// The longest time that a field takes.
 const MILLIS_MAX: f64 = 60_000.0;
-
-/// The least and the greatest number that a field takes, and their unit.
-pub(crate) type NumberLimits = (f64, f64, &'static str);
 
 pub(crate) struct FormField<'a> {
     name: &'static str,
@@ -72,7 +70,7 @@ impl<'a> FormValue<'a> {
     pub(crate) fn millis(span: &'a mut Span, least: f64) -> Self {
         Self::Number(
             millis(*span),
-            (least, MILLIS_MAX, "ms"),
+            (least, MILLIS_MAX, NumberUnit::Millis),
             Box::new(|typed| *span = span_of_millis(typed)),
         )
     }
@@ -80,7 +78,7 @@ impl<'a> FormValue<'a> {
     pub(crate) fn percent(share: &'a mut Probability) -> Self {
         let shown = percent(*share);
         let set = |typed| *share = Probability::new(typed / 100.0).unwrap_or(*share);
-        Self::Number(shown, (0.0, 100.0, "%"), Box::new(set))
+        Self::Number(shown, (0.0, 100.0, NumberUnit::Percent), Box::new(set))
     }
 
     pub(crate) fn choice<T: Clone + PartialEq>(value: &'a mut T, options: &[(T, &str)]) -> Self {
@@ -118,9 +116,9 @@ impl FormField<'_> {
 
     fn row(&self, texts: FormTexts) -> Html {
         let (tag, unit) = match self.value {
-            FormValue::Number(_, (_, _, unit), _) => ("label", unit),
+            FormValue::Number(_, (_, _, unit), _) => ("label", unit.sign()),
             // A label can name only one input.
-            FormValue::Range(..) => ("div", "ms"),
+            FormValue::Range(..) => ("div", NumberUnit::Millis.sign()),
             FormValue::Whole(..)
             | FormValue::Seed(..)
             | FormValue::Text(..)
@@ -139,26 +137,16 @@ impl FormField<'_> {
     fn control(&self, texts: FormTexts) -> Html {
         let Self { name, label, .. } = *self;
         match &self.value {
-            FormValue::Number(number, limits, _) => {
-                number_input(name.into(), None, *number, *limits, "any")
-            }
-            FormValue::Whole(number, (least, most), _) => number_input(
-                name.into(),
-                None,
-                *number as f64,
-                (*least as f64, *most as f64, ""),
-                "1",
-            ),
-            FormValue::Range(range, least) => {
-                let limits = (*least, MILLIS_MAX, "ms");
+            FormValue::Number(number, ..) => number_input(name.into(), None, *number),
+            FormValue::Whole(number, ..) => number_input(name.into(), None, *number as f64),
+            FormValue::Range(range, _) => {
                 let from = Some(labelled(label, texts.from(), texts.lang()));
                 let to = Some(labelled(label, texts.to(), texts.lang()));
 
-                let low = number_input(name.into(), from, millis(range.low()), limits, "any");
-                let high = number_input(upper(name), to, millis(range.high()), limits, "any");
+                let low = number_input(name.into(), from, millis(range.low()));
+                let high = number_input(upper(name), to, millis(range.high()));
                 Html::from_iter([low, "–".into(), high])
             }
-            // A number field cannot hold all digits of a seed.
             FormValue::Seed(seed, usual) => html! {
                 <input type="text" inputmode="numeric" {name} placeholder={usual.map(|seed| seed.to_string())}
                     ~defaultValue={seed.map(|seed| seed.to_string()).unwrap_or_default()} />
@@ -183,17 +171,10 @@ fn upper(name: &str) -> String {
     format!("{name}-end")
 }
 
-fn number_input(
-    name: String,
-    label: Option<String>,
-    number: f64,
-    (least, most, _): NumberLimits,
-    step: &'static str,
-) -> Html {
-    let [number, min, max] = [number, least, most].map(|number| Decimal(number).to_string());
+fn number_input(name: String, label: Option<String>, number: f64) -> Html {
     html! {
-        <input type="number" inputmode="decimal" required=true {name} aria-label={label} {min} {max} {step}
-            ~defaultValue={number} />
+        <input type="text" inputmode="decimal" spellcheck="false" {name} aria-label={label}
+            ~defaultValue={Decimal(number).to_string()} />
     }
 }
 
@@ -207,13 +188,6 @@ pub(crate) fn rows(fields: &[FormField], lang: Lang) -> Html {
         .iter()
         .map(|field| field.row(FormTexts::new(lang)))
         .collect()
-}
-
-#[wasm_bindgen]
-extern "C" {
-    /// The only way to insert a character at the caret of a number field.
-    #[wasm_bindgen(js_namespace = document, js_name = execCommand)]
-    fn exec_command(command: &str, shows_ui: bool, text: &str);
 }
 
 /// Renders a form around its rows and buttons. `on_event` hears of each changed field and of the submission.
@@ -234,15 +208,9 @@ pub(crate) fn form(
             .set_custom_validity("");
     };
 
-    // An English browser drops a decimal comma, and would read 0,5 as 5.
-    let onkeydown = |event: KeyboardEvent| {
-        let target: Element = event.target_unchecked_into();
-        if event.key() == "," && target.matches("[type=number]") == Ok(true) {
-            event.prevent_default();
-            exec_command("insertText", false, ".");
-        }
-    };
-
     // The browser's own messages would be in its language, not the page's.
-    html! { <form {class} novalidate=true autocomplete="off" {onchange} {onsubmit} {oninput} {onkeydown}>{ content }</form> }
+    html! {
+        <form {class} novalidate=true autocomplete="off" {onchange} {onsubmit} {oninput}
+            onfocusin={select_on_focus} onmousedown={focus_without_caret} onkeydown={on_key}>{ content }</form>
+    }
 }

@@ -222,7 +222,7 @@ impl ActionsProps {
         let name = self
             .texts()
             .switch_client(&letter, &next.letter.to_string());
-        html! { <button type="button" aria-label={name.clone()} title={name} onclick={self.on_choose(next)}>{ letter }</button> }
+        html! { <button type="button" aria-label={name.clone()} title={name} onclick={self.on_choose(next)}><span class="client-letter">{ letter }</span></button> }
     }
 
     fn on_choose(&self, client: &ClientView) -> Callback<MouseEvent> {
@@ -240,7 +240,9 @@ impl ActionsProps {
         let button = html! {
             <button type="button" aria-disabled={reason.map(|_| "true")}
                 title={reason} {onclick}>
-                { icon(icon::BOLT) }{ shortened(texts.crash_leader(), texts.crash_short()) }
+                { icon(icon::BOLT) }
+                // A task quotes the button.
+                if self.is_card { { texts.crash_leader() } } else { { shortened(texts.crash_leader(), texts.crash_short()) } }
             </button>
         };
         self.pair(button, "crashes", texts.other_crashes(), Self::crash_items)

@@ -2,6 +2,7 @@
 
 use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
+use flotilla_app::typed_number::NumberUnit;
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, Step, Verb};
 use flotilla_simulator::sim::{Activity, ENDLESS, LoadConfig, Probability};
@@ -136,7 +137,7 @@ impl ActivitySettings {
                 field(
                     "rate",
                     texts.rate(),
-                    FormValue::number(&mut self.per_second, (0.01, 1_000.0, "")),
+                    FormValue::number(&mut self.per_second, (0.01, 1_000.0, NumberUnit::Plain)),
                 ),
                 field(
                     "keys",
@@ -165,7 +166,7 @@ impl ActivitySettings {
             fields.push(field(
                 "lasts",
                 texts.lasts(),
-                FormValue::number(&mut self.seconds, (0.001, 3_600.0, "s")),
+                FormValue::number(&mut self.seconds, (0.001, 3_600.0, NumberUnit::Seconds)),
             ));
         }
         fields

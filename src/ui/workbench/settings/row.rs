@@ -60,7 +60,6 @@ fn Row(props: &SettingRowProps) -> Html {
             let row = node.cast::<Element>().filter(|_| problem.is_some());
             if let Some(form) = row.and_then(|row| row.first_element_child()) {
                 form.unchecked_into::<HtmlFormElement>().reset();
-                problem.set(None);
             }
         }
     });
@@ -68,8 +67,9 @@ fn Row(props: &SettingRowProps) -> Html {
     let on_confirm = props.on_confirm.clone();
     let set_problem = problem.setter();
     let on_event = Callback::from(move |form| set_problem.set(on_confirm.emit(form).err()));
+    let set_problem = problem.setter();
     html! {
-        <div ref={node}>
+        <div ref={node} onreset={move |_| set_problem.set(None)}>
             { form("", on_event, props.children.clone(), lang) }
             if let Some(problem) = &*problem { <p class="problem" role="alert">{ problem }</p> }
         </div>

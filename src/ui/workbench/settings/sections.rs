@@ -2,6 +2,7 @@
 
 use flotilla_app::Msg;
 use flotilla_app::settings::{ClusterSettings, SettingsSubject};
+use flotilla_app::typed_number::NumberUnit;
 use flotilla_raft::ClockBound;
 use flotilla_simulator::scenario::settings::{ALL_SETTINGS, Setting, SettingKind};
 use flotilla_simulator::scenario::{Panel, Verb};
@@ -55,14 +56,27 @@ impl SettingsProps {
             if SettingsSubject::of(setting) == subject
                 && let Some(label) = label(setting, lang)
             {
-                rows.push(self.row(
+                let row = self.row(
                     &self.now,
                     move |now| field(setting.key, label, value(setting, &mut now.config, lang)),
                     &on_change,
-                ));
+                );
+                rows.push(html! {
+                    <div>{ row }if setting.key == "heartbeat" { { self.heartbeat_warning() } }</div>
+                });
             }
         }
         rows
+    }
+
+    /// The live region always exists, so that screen readers announce the warning.
+    fn heartbeat_warning(&self) -> Html {
+        let shortest = self.now.config.raft.election_timeout.low();
+        html! {
+            <p class="hint is-warning" role="status">
+                if self.now.has_late_heartbeats() { { self.texts().late_heartbeats(shortest) } }
+            </p>
+        }
     }
 
     fn manual_timeouts(&self) -> Option<Html> {
@@ -241,7 +255,7 @@ fn value<'a>(setting: &Setting, config: &'a mut Config, lang: Lang) -> FormValue
         SettingKind::ClockBound(of) => {
             let shown = of(config).as_f64();
             let set = move |typed| *of(config) = ClockBound::new(typed).unwrap_or_default();
-            FormValue::Number(shown, (1.0, 1_000.0, ""), Box::new(set))
+            FormValue::Number(shown, (1.0, 1_000.0, NumberUnit::Plain), Box::new(set))
         }
         SettingKind::Span(of) => FormValue::millis(of(config), 1.0),
         SettingKind::Range(of) => FormValue::Range(of(config), 0.0),

@@ -35,7 +35,6 @@ impl SettingsProps {
                 { self.servers() }
                 { self.seed() }
                 { self.changed_rules() }
-                if chosen == Some(StartingPoint::Three) { { hint(texts.about(StartingPoint::Three)) } }
             </div>
         }
     }

@@ -22,6 +22,7 @@ catalogue! {
         seed_hint: "The same seed gives the same run.";
         kept_rules(rules: &str): "This run has changed rules: {rules}. “Defaults” restores Raft's.";
         by_hand_hint: "No server times out until you press “Time out” on it.";
+        late_heartbeats(timeout: Span): "Followers can time out between two heartbeats. Choose much less than {timeout}.";
         /// Stands before the choice "the presumed leader" or "followers".
         read_from: "Send reads to";
         to_leader: "the presumed leader" as "target of reads";

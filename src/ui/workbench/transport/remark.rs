@@ -105,11 +105,15 @@ fn offers(
             </>
         },
         Remark::LeftAlone | Remark::StillPaused => offer(texts.go_on(), Act::Play, on_act),
-        Remark::Undone(_) | Remark::Redone(_) if props.can_redo => {
+        Remark::Undone(_) | Remark::Redone(_) | Remark::ChangeUndone | Remark::ChangeRedone
+            if props.can_redo =>
+        {
             offer(texts.redo_nothing(), Act::Redo, on_act)
         }
-        Remark::NewRun | Remark::NewRunOfEquals => offer(texts.last_run(), Act::LastRun, on_act),
-        Remark::ClientIsProxy if props.has_last => offer(texts.last_run(), Act::LastRun, on_act),
+        Remark::NewRun | Remark::NewRunOfEquals(_) => offer(texts.last_run(), Act::LastRun, on_act),
+        Remark::NewRunWithout(_) | Remark::ClientIsProxy if props.has_last => {
+            offer(texts.last_run(), Act::LastRun, on_act)
+        }
         _ => Html::default(),
     }
 }

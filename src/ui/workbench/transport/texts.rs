@@ -5,10 +5,11 @@ use flotilla_app::settings::StartingPoint;
 use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::Operation;
-use flotilla_text::i18n::{Text, catalogue, list, text};
+use flotilla_text::i18n::{Text, catalogue, list, paragraph, text};
 
 use crate::ui::views::cluster::menu_text::item;
 use crate::ui::widgets::text::count_text;
+use crate::ui::workbench::in_effect::mark_names;
 use crate::ui::workbench::settings::SettingsTexts;
 
 catalogue! {
@@ -43,6 +44,10 @@ catalogue! {
         undo_nothing: "Undo";
         undo_act(act: &str): "Undo “{act}”";
         undo_run: "Undo: go back to the previous run";
+        undo_change: "Undo the new setting";
+        redo_change: "Redo the new setting";
+        change_undone: "The new setting is undone.";
+        change_redone: "The new setting is back.";
         redo_nothing: "Redo";
         redo_act(act: &str): "Redo “{act}”";
         redo_run: "Redo: return to the newer run";
@@ -72,6 +77,9 @@ catalogue! {
         too_large: "This run is too large to continue. Go back, or start a new run.";
         discarded(act: &str): "The branch “{act}” was discarded.";
         new_run: "A new run has started. The previous run is kept.";
+        /// `marks` is a list such as "“S2: slow disk” and “random faults”", here and below.
+        new_run_without(marks: &str): "A new run has started, without {marks}.";
+        also_without(marks: &str): "The new run also lacks {marks}.";
         new_run_of_equals:
             "A new run has started, without the scenario's settings for individual clients and servers. The previous run is kept.";
         is_last_run: "The run is restored where you left it. Press Play to continue.";
@@ -118,6 +126,7 @@ impl TransportTexts {
                 Some([undo, _]) => undo.get(self.lang()).to_owned(),
                 None => self.undo_act(&name.text(self.lang())),
             },
+            Some(UndoTarget::Change) => self.undo_change().to_owned(),
             Some(UndoTarget::Run) => self.undo_run().to_owned(),
             None => self.undo_nothing().to_owned(),
         }
@@ -129,6 +138,7 @@ impl TransportTexts {
                 Some([_, redo]) => redo.get(self.lang()).to_owned(),
                 None => self.redo_act(&name.text(self.lang())),
             },
+            Some(UndoTarget::Change) => self.redo_change().to_owned(),
             Some(UndoTarget::Run) => self.redo_run().to_owned(),
             None => self.redo_nothing().to_owned(),
         }
@@ -138,6 +148,8 @@ impl TransportTexts {
         match remark {
             Remark::Undone(act) => self.undone(&act.text(self.lang())),
             Remark::Redone(act) => self.redone(&act.text(self.lang())),
+            Remark::ChangeUndone => self.change_undone().to_owned(),
+            Remark::ChangeRedone => self.change_redone().to_owned(),
             Remark::NothingToUndo => self.nothing_to_undo().to_owned(),
             Remark::NothingToRedo => self.nothing_to_redo().to_owned(),
             Remark::PartOfPresentation => self.part_of_presentation().to_owned(),
@@ -170,7 +182,16 @@ impl TransportTexts {
 
             Remark::Discarded(act) => self.discarded(&act.text(self.lang())),
             Remark::NewRun => self.new_run().to_owned(),
-            Remark::NewRunOfEquals => self.new_run_of_equals().to_owned(),
+            Remark::NewRunWithout(dropped) => {
+                self.new_run_without(&mark_names(dropped, self.lang()))
+            }
+            Remark::NewRunOfEquals(dropped) if dropped.is_empty() => {
+                self.new_run_of_equals().to_owned()
+            }
+            Remark::NewRunOfEquals(dropped) => {
+                let also = self.also_without(&mark_names(dropped, self.lang()));
+                paragraph([self.new_run_of_equals(), &also], self.lang())
+            }
             Remark::ClientIsProxy => SettingsTexts::new(self.lang())
                 .about(StartingPoint::Three)
                 .to_owned(),

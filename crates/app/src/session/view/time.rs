@@ -9,6 +9,7 @@ use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::BranchId;
 
 use crate::by_address::ByAddress;
+use crate::in_effect::InEffect;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct TimeView {
@@ -55,6 +56,8 @@ fn round_up(end: Time) -> Time {
 pub enum UndoTarget {
     /// An action, and its name.
     Act(Verb, Box<EventLine>),
+    /// New settings for a running load, or for random faults.
+    Change,
     /// The replacement of the previous run.
     Run,
 }
@@ -79,6 +82,9 @@ pub enum Remark {
     Undone(Box<EventLine>),
     /// This action is back, and the playhead is after it.
     Redone(Box<EventLine>),
+    /// The load or the random faults have their earlier settings again.
+    ChangeUndone,
+    ChangeRedone,
     NothingToUndo,
     NothingToRedo,
     /// *Undo* leaves the last action alone, because the presentation shows it.
@@ -125,8 +131,10 @@ pub enum Remark {
     Discarded(Box<EventLine>),
     /// A new run has begun, and the user can go back to the previous one.
     NewRun,
-    /// A new run has begun without the previous run's settings for single clients or servers.
-    NewRunOfEquals,
+    /// A new run has begun without these conditions of the previous one.
+    NewRunWithout(Vec<InEffect>),
+    /// It also lacks the previous run's settings for single clients or servers.
+    NewRunOfEquals(Vec<InEffect>),
     /// A new run has begun in which the clients retry by themselves, and read from followers.
     ClientIsProxy,
     /// A key has asked for an action that is impossible now.

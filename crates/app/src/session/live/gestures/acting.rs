@@ -142,7 +142,11 @@ impl OpenRun {
         if let Some(removed) = self.playhead.start_undo_or_redo(Timeline::remove_last_act) {
             self.origin.is_guest = false;
             self.presenting.move_stops(removed.from, removed.rest);
-            self.say(Remark::Undone(removed.name.clone().into()));
+            self.say(if self.history.is_within_change() {
+                Remark::ChangeUndone
+            } else {
+                Remark::Undone(removed.name.clone().into())
+            });
             self.history.push(removed);
             self.travel(JUMP_MILLIS);
         }
@@ -150,6 +154,7 @@ impl OpenRun {
     }
 
     pub(crate) fn redo(&mut self) {
+        let completes_change = self.history.is_within_change();
         let Some(removed) = self.history.pop() else {
             return self.say(Remark::NothingToRedo);
         };
@@ -162,7 +167,11 @@ impl OpenRun {
         if !removed.was_fork {
             self.presenting.move_stops(removed.rest, removed.from);
         }
-        self.say(Remark::Redone(removed.name.clone().into()));
+        self.say(if completes_change {
+            Remark::ChangeRedone
+        } else {
+            Remark::Redone(removed.name.clone().into())
+        });
         self.travel(JUMP_MILLIS);
     }
 

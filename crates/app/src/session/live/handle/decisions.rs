@@ -21,6 +21,13 @@ impl Session {
         mark
     }
 
+    /// `true` if the headline names an entry, or the line under the logs compares entries.
+    pub fn tells_of_logs(&self) -> bool {
+        let mark = self.decision_mark();
+        let mut spots = mark.iter().flat_map(|mark| &mark.spots);
+        !self.view().featured.named.is_empty() || spots.any(|spot| spot.index.is_some())
+    }
+
     /// The question about the decision that the caption of a figure tells.
     pub fn question_of_caption(&self) -> Option<AskedQuestion> {
         let decision = self.shown_mut().decision_in_figure()?;

@@ -16,6 +16,7 @@ use super::previous_run::OtherRun;
 use super::renders::RenderSchedule;
 use super::twin::Twin;
 use crate::host::Clock;
+use crate::in_effect::InEffect;
 use crate::session::act::{Act, CardRun};
 use crate::session::controls::{Controls, StopSource};
 use crate::session::live::explaining::why;
@@ -181,12 +182,8 @@ impl SessionState {
             Act::AddServer => self.take_action(verbs::add_server(world)?)?,
             Act::Undo if self.undo_target() == Some(UndoTarget::Run) => self.swap_runs()?,
             Act::Redo if self.redo_target() == Some(UndoTarget::Run) => self.swap_runs()?,
-            Act::Undo => {
-                if !self.shown.undo() {
-                    self.waiting.push_front(Act::Undo);
-                }
-            }
-            Act::Redo => self.shown.redo(),
+            Act::Undo => self.undo(),
+            Act::Redo => self.redo(),
             Act::LeaveDeadEnd => self.shown.leave_dead_end(),
 
             Act::Why(act) => {
@@ -295,8 +292,32 @@ impl SessionState {
         Ok(())
     }
 
+    /// The second step of a change waits for the jump of the first.
+    fn undo(&mut self) {
+        let is_change = self.undo_target() == Some(UndoTarget::Change);
+        let is_done = self.shown.undo();
+        if !is_done || is_change && self.shown.history.is_within_change() {
+            self.waiting.push_front(Act::Undo);
+        }
+    }
+
+    fn redo(&mut self) {
+        self.shown.redo();
+        if self.shown.history.is_within_change() {
+            self.waiting.push_front(Act::Redo);
+        }
+    }
+
     pub(crate) fn undo_target(&self) -> Option<UndoTarget> {
         match self.shown.undoable() {
+            Ok(_)
+                if self
+                    .shown
+                    .history
+                    .undoes_change(self.shown.timeline().branch()) =>
+            {
+                Some(UndoTarget::Change)
+            }
             Ok(index) => {
                 let branch = self.shown.timeline().branch();
                 let verb = branch.script().steps[index].verb.clone();
@@ -311,6 +332,7 @@ impl SessionState {
 
     pub(crate) fn redo_target(&self) -> Option<UndoTarget> {
         match self.shown.history.redoable() {
+            Some(_) if self.shown.history.redoes_change() => Some(UndoTarget::Change),
             Some(removed) => Some(UndoTarget::Act(
                 removed.step().verb.clone(),
                 removed.name.clone().into(),
@@ -564,6 +586,8 @@ impl SessionState {
         let clients = std::mem::take(&mut settings.config.distances);
         let servers = std::mem::take(&mut settings.config.start);
         let point = StartingPoint::of(&settings);
+        let mut dropped = InEffect::all(self.shown.run().world());
+        dropped.retain(|condition| !is_setting(&condition.ending()));
 
         let seed = settings.seed;
         let mut run = Run::new(Arc::new(settings.script()), seed);
@@ -572,7 +596,9 @@ impl SessionState {
         self.shown.play();
 
         if !clients.is_empty() || !servers.is_empty() {
-            self.shown.say(Remark::NewRunOfEquals);
+            self.shown.say(Remark::NewRunOfEquals(dropped));
+        } else if !dropped.is_empty() {
+            self.shown.say(Remark::NewRunWithout(dropped));
         } else if point == Some(StartingPoint::Three) {
             self.shown.say(Remark::ClientIsProxy);
         }

@@ -366,7 +366,7 @@ fn new_run_reports_dropped_individual_settings() {
     let config = (*session.run().config).clone();
     let settings = Box::new(ClusterSettings::new(config, 2));
     session.act(Act::StartWith(settings)).unwrap();
-    assert_eq!(remark(&session), Remark::NewRunOfEquals);
+    assert!(matches!(remark(&session), Remark::NewRunOfEquals(_)));
     let text = scenario::write(&session.script());
     let written = scenario::parse(&text).unwrap().config;
     let alike = Config {

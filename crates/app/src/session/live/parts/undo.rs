@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use flotilla_raft::Time;
+use flotilla_simulator::scenario::{Scenario, Step, Verb};
+use flotilla_simulator::sim::{Activity, ENDLESS};
 use flotilla_timeline::share::Presentation;
 use flotilla_timeline::{Branch, BranchId, RemovedAct, Timeline};
 
@@ -69,6 +72,10 @@ impl UndoHistory {
     /// The index of the step that *Undo* would remove, or the reason why there is none.
     pub(crate) fn undoable(&self, branch: &Branch) -> Result<usize, Remark> {
         let index = branch.last_act().ok_or(Remark::NothingToUndo)?;
+        self.removable(branch, index)
+    }
+
+    fn removable(&self, branch: &Branch, index: usize) -> Result<usize, Remark> {
         if self.prepared.get(&branch.id()) > Some(&index) {
             Err(Remark::NothingToUndo)
         } else if self.presented.get(&branch.id()) > Some(&index) {
@@ -80,6 +87,25 @@ impl UndoHistory {
 
     pub(crate) fn redoable(&self) -> Option<&RemovedAct> {
         self.undone.last()
+    }
+
+    /// `true` if *Undo* would remove both steps of a [change](ends_with_change).
+    pub(crate) fn undoes_change(&self, branch: &Branch) -> bool {
+        ends_with_change(branch.script())
+            && self
+                .undoable(branch)
+                .is_ok_and(|index| self.removable(branch, index - 1).is_ok())
+    }
+
+    /// `true` if *Redo* would restore both steps of a change.
+    pub(crate) fn redoes_change(&self) -> bool {
+        matches!(&self.undone[..], [.., second, _] if ends_with_change(second.script()))
+    }
+
+    /// `true` while only the second step of a change is undone.
+    pub(crate) fn is_within_change(&self) -> bool {
+        self.redoable()
+            .is_some_and(|removed| ends_with_change(removed.script()))
     }
 
     pub(crate) fn push(&mut self, removed: RemovedAct) {
@@ -96,6 +122,38 @@ impl UndoHistory {
     pub(crate) fn forget_undone(&mut self) {
         self.undone.clear();
     }
+}
+
+/// `true` if the user's last action has changed the settings of a running load or of random faults. That takes two steps
+/// at one time: the first stops the activity, and the second begins it with other settings.
+fn ends_with_change(script: &Scenario) -> bool {
+    let acted = script.steps.iter().rposition(Step::is_by_user);
+    let [earlier @ .., stop, begin] = &script.steps[..acted.map_or(0, |index| index + 1)] else {
+        return false;
+    };
+    let Some((activity, settings)) = begun_activity(begin) else {
+        return false;
+    };
+
+    let mut begun = earlier.iter().rev().filter_map(begun_activity);
+    stop.verb == Verb::Stop(activity)
+        && stop.is_by_user()
+        && stop.at == begin.at
+        && begun.find(|(other, _)| *other == activity) != Some((activity, settings))
+}
+
+/// The activity that the step begins, and the verb that would begin it at time 0.
+fn begun_activity(step: &Step) -> Option<(Activity, Verb)> {
+    let mut verb = step.verb.clone();
+    let (activity, until) = match &mut verb {
+        Verb::Load(load) => (Activity::Load, &mut load.until),
+        Verb::Chaos { until, .. } => (Activity::Chaos, until),
+        _ => return None,
+    };
+    if *until != ENDLESS {
+        *until = Time(until.0.saturating_sub(step.at.0));
+    }
+    Some((activity, verb))
 }
 
 fn steps_up_to_last_act(branch: &Branch) -> usize {

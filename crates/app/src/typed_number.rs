@@ -1,0 +1,173 @@
+//! Reads a number as people type it, or refuses it. No character is dropped, and nothing is guessed.
+//!
+//! The decimal sign is a point or a comma in every language. A unit may follow, if it measures the same as the field's.
+
+use flotilla_text::i18n::{Lang, catalogue};
+
+/// Above this, an `f64` no longer has every whole number.
+const EXACT_MAX: f64 = (1_u64 << 53) as f64;
+const DECIMAL_SIGNS: [char; 2] = ['.', ','];
+/// These may stand between groups of three digits.
+const GROUP_SIGNS: [char; 5] = ['.', ',', ' ', '\'', '_'];
+
+/// The units of time, and their microseconds.
+const TIMES: [(&str, f64); 4] = [
+    ("us µs μs 微秒", 1.0),
+    (
+        "ms msec millisecond milliseconds milisegundo milisegundos milissegundo milissegundos 毫秒",
+        1e3,
+    ),
+    ("s sec secs second seconds seg segundo segundos 秒", 1e6),
+    ("min minute minutes minuto minutos 分钟", 6e7),
+];
+
+catalogue! {
+    NumberTexts {
+        number(least: f64, most: &str): "Enter a number from {least} to {most}.";
+        whole(least: u64, most: u64): "Enter a whole number from {least} to {most}.";
+        /// `typed` is a number such as "1,500".
+        ambiguous(typed: &str, large: u64, small: f64): "“{typed}” can mean {large} or {small}. Enter one of these.";
+    }
+}
+
+/// The unit of a field.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum NumberUnit {
+    Plain,
+    Millis,
+    Seconds,
+    Percent,
+}
+
+impl NumberUnit {
+    pub const fn sign(self) -> &'static str {
+        match self {
+            Self::Plain => "",
+            Self::Millis => "ms",
+            Self::Seconds => "s",
+            Self::Percent => "%",
+        }
+    }
+
+    /// Converts from the unit `typed`. `None` if that measures something else.
+    fn convert(self, number: f64, typed: &str) -> Option<f64> {
+        if typed.is_empty() || typed == self.sign() {
+            return Some(number);
+        }
+        Some(number * micros_of(typed)? / micros_of(self.sign())?)
+    }
+}
+
+fn micros_of(unit: &str) -> Option<f64> {
+    let mut times = TIMES.into_iter();
+    let (_, micros) = times.find(|(names, _)| names.split(' ').any(|name| name == unit))?;
+    Some(micros)
+}
+
+/// The least and the greatest number that a field takes, and their unit.
+pub type NumberLimits = (f64, f64, NumberUnit);
+
+/// Returns the number in the unit of the field, or the message for the user.
+pub fn read_number(
+    text: &str,
+    (least, most, unit): NumberLimits,
+    lang: Lang,
+) -> Result<f64, String> {
+    let texts = NumberTexts::new(lang);
+    let text = plain_characters(text);
+    let (digits, typed_unit) = split_unit(&text);
+    refuse_ambiguous(digits, texts)?;
+
+    let number = without_groups(digits).and_then(|digits| digits.parse().ok());
+    number
+        .and_then(|number| unit.convert(number, typed_unit))
+        .filter(|number| (least..=most).contains(number))
+        .ok_or_else(|| texts.number(least, format!("{most} {}", unit.sign()).trim_end()))
+}
+
+/// Like [`read_number`], for a whole number without a unit. It keeps all digits of a seed.
+pub fn read_whole(text: &str, (least, most): (u64, u64), lang: Lang) -> Result<u64, String> {
+    let texts = NumberTexts::new(lang);
+    let text = plain_characters(text);
+    refuse_ambiguous(&text, texts)?;
+
+    without_groups(&text)
+        .and_then(|digits| whole(&digits))
+        .filter(|number| (least..=most).contains(number))
+        .ok_or_else(|| texts.whole(least, most))
+}
+
+/// Also reads `5.0` and `1e3`.
+fn whole(digits: &str) -> Option<u64> {
+    if let Ok(number) = digits.parse() {
+        return Some(number);
+    }
+    let number: f64 = digits.parse().ok()?;
+    (number.fract() == 0.0 && (0.0..EXACT_MAX).contains(&number)).then_some(number as u64)
+}
+
+/// Replaces the wide characters of an input method, and the spaces and apostrophes of pasted text.
+fn plain_characters(text: &str) -> String {
+    const WIDE_OFFSET: u32 = '！' as u32 - '!' as u32;
+
+    let plain = text.chars().map(|character| match character {
+        '！'..='～' => char::from((character as u32 - WIDE_OFFSET) as u8),
+        '。' => '.',
+        '’' => '\'',
+        // Text from another program can bring these invisible marks along.
+        '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{feff}' => ' ',
+        _ if character.is_whitespace() => ' ',
+        _ => character,
+    });
+    String::from_iter(plain).trim().to_ascii_lowercase()
+}
+
+fn split_unit(text: &str) -> (&str, &str) {
+    let digits = text.trim_end_matches(|last: char| last.is_alphabetic() || last == '%');
+    (digits.trim_end(), &text[digits.len()..])
+}
+
+/// In `1,500`, the sign may stand before the decimals or after the thousands. The page itself writes numbers such as
+/// `166.667`, but never ends them in 0. So a point leaves a doubt only before such an end.
+fn refuse_ambiguous(digits: &str, texts: NumberTexts) -> Result<(), String> {
+    let digits = digits.strip_prefix('+').unwrap_or(digits);
+    let groups = Vec::from_iter(digits.split(DECIMAL_SIGNS));
+    let is_like_the_page = digits.contains('.') && !digits.ends_with('0');
+    if groups.len() != 2 || !are_thousands(&groups) || is_like_the_page {
+        return Ok(());
+    }
+
+    let large: u32 = groups.concat().parse().unwrap_or_default();
+    Err(texts.ambiguous(digits, large.into(), f64::from(large) / 1e3))
+}
+
+/// `true` for the parts of a number such as `12 345 678`.
+fn are_thousands(groups: &[&str]) -> bool {
+    let [first, others @ ..] = groups else {
+        return false;
+    };
+    (1..=3).contains(&first.len())
+        && !first.starts_with('0')
+        && others.iter().all(|group| group.len() == 3)
+        && groups.concat().bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Writes the number as Rust parses it. `None` if a sign stands where it groups no thousands.
+fn without_groups(digits: &str) -> Option<String> {
+    let digits = digits.strip_prefix('+').unwrap_or(digits);
+    // A decimal sign is the last sign, and the only one of its kind.
+    let decimal_sign = digits
+        .rmatch_indices(DECIMAL_SIGNS)
+        .next()
+        .filter(|&(_, sign)| digits.matches(sign).count() == 1);
+    let (before, decimals) = match decimal_sign {
+        Some((index, _)) => (&digits[..index], format!(".{}", &digits[index + 1..])),
+        None => (digits, String::new()),
+    };
+
+    let groups = match before.matches(GROUP_SIGNS).next() {
+        Some(sign) => Vec::from_iter(before.split(sign)),
+        None => vec![before],
+    };
+    (groups.len() == 1 || are_thousands(&groups)).then(|| groups.concat() + &decimals)
+}
