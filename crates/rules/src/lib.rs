@@ -34,7 +34,7 @@ pub use judge::{Judgement, JudgingProgress, RuleVerdict, SEARCH_RUNS};
 pub use plain_rule::plain_rule;
 pub use premise::Premise;
 pub use quorums::QuorumSizes;
-pub use rule_set::{RuleSet, RuleSetError};
+pub use rule_set::{RuleSet, RuleSetError, SLOW_DISK};
 pub use sentence::{StorySentence, sentences};
 pub use stops::{DemonstrationStop, omission};
 pub use story::{StepCaption, Story, StoryEnding};

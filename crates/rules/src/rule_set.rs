@@ -4,11 +4,14 @@ use flotilla_raft::{NodeSet, Policy, RuleChange};
 use flotilla_search::hunt::{Additions, HarmHunt, Hunt};
 use flotilla_simulator::scenario::settings::QUORUM_CLUSTERS;
 use flotilla_simulator::scenario::{Scenario, parse};
-use flotilla_simulator::sim::{Config, ReadMode};
+use flotilla_simulator::sim::{Config, ReadMode, SpanRange};
 use flotilla_text::i18n::catalogue;
 
 use crate::quorums::QuorumSizes;
 use crate::{Clause, ClauseGroup, Premise};
+
+/// A slow disk's time for a write: an entry visibly waits for it, but an election does not fail.
+pub const SLOW_DISK: SpanRange = SpanRange::from_millis(50, 50);
 
 catalogue! {
     /// The reason why some changes and quorums do not go together. `to_string()` returns the English text.
@@ -135,6 +138,15 @@ impl RuleSet {
         config.raft.pre_vote = additions.pre_vote;
         if additions.leases {
             config.raft.reads = ReadMode::Lease;
+        }
+        config
+    }
+
+    /// A fresh lab with these rules, and with the settings without which they would change nothing.
+    pub fn lab_config(&self) -> Config {
+        let mut config = self.apply_to(Config::fresh());
+        if self.policy.contains(RuleChange::AckBeforeFsync) {
+            config.disk.sync = SLOW_DISK;
         }
         config
     }

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use flotilla_simulator::sim::Config;
-
 use super::{App, Msg};
 use crate::composer::ComposerMsg;
 use crate::route::Route;
@@ -21,7 +19,7 @@ impl App {
             RulesUse::Try => {
                 self.cx.show(Screen::Lab);
                 self.act(Act::NewRun {
-                    config: Box::new(self.rules.set.apply_to(Config::fresh())),
+                    config: Box::new(self.rules.set.lab_config()),
                     seed: 1,
                 });
             }
