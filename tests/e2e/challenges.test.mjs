@@ -63,7 +63,7 @@ walk("a finger reaches each of twelve messages on a phone", async (page) => {
   await visit(page, "lesson/challenges/figure-8");
   for (const id of ["S1", "S2", "S1"]) await button(page, `Time out: ${id}`).tap();
   await counts(messages(page), 12);
-  for (const control of await page.locator(".stage-message, .stage-quick, .stage-more").all()) await control.tap({ trial: true });
+  for (const control of await page.locator(".stage-message, .stage-quick, [data-menu]").all()) await control.tap({ trial: true });
   await messages(page).first().tap();
   await page.getByRole("menuitem", { name: "Duplicate" }).tap();
   await counts(messages(page), 13);

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  becomes, button, choose, counts, everywhere, isMoment, isSafe, loaded, moment, node, openSettings, openStores, openTab, reads, region,
-  said, stand, state, stateOf, step, tab, words, write,
+  becomes, button, choose, counts, drawn, everywhere, isMoment, isSafe, loaded, moment, node, openSettings, openStores, openTab, reads,
+  region, said, stand, state, stateOf, step, tab, words, write,
 } from "./user.mjs";
 
 const headline = (page) => page.locator(".narration");
@@ -16,7 +16,7 @@ const shows = (locator, texts) => eventually(async () => assert.deepEqual(await 
 /** In the page: each store as its visible keys and values. */
 function storeTexts() {
   const keys = [...document.querySelectorAll(".store-key")].map((key) => key.textContent);
-  return [...document.querySelectorAll(".store-arrow")].map(({ parentElement: row }) => {
+  return [...document.querySelectorAll(".logs tr:has(.store)")].map((row) => {
     const pairs = [...row.querySelectorAll(".store bdi")].map((value, place) => `${keys[place]}: ${value.textContent}`);
     return row.querySelector(".store.is-down")?.textContent ?? pairs.filter((pair) => !pair.endsWith("–")).join(" ");
   });
@@ -27,13 +27,15 @@ async function stores(page, ...texts) {
   await eventually(async () => assert.deepEqual(await page.evaluate(storeTexts), texts));
 }
 
-/** The line shows the latest request of each client, and unfolds the others. */
+/** The line shows the latest request of each client and some open ones, and unfolds the others. */
 async function chips(page, ...texts) {
   const fold = page.locator(".request.is-fold");
-  if (texts.length > 1) await fold.click();
+  await drawn(page);
+  const isFolded = await fold.isVisible();
+  if (isFolded) await fold.click();
   const all = page.locator(".request:not(.is-fold)");
   await eventually(async () => assert.deepEqual((await all.allTextContents()).sort(), texts.sort()));
-  if (texts.length > 1) await fold.click();
+  if (isFolded) await fold.click();
 }
 
 /** S3 is the leader, and time stands. */
@@ -64,7 +66,8 @@ walk("three writes wait for a majority, and are saved in order", async (page) =>
   await click(page, "S1");
   await wait(page, 500);
   await chips(page, "x=1 ✓ saved", "x=2 ✓ saved", "x=3 ✓ saved");
-  await stores(page, "x: 3", "down", "x: 3", "down", "x: 3");
+  await stores(page, "x: 3", "lost with the memory", "x: 3", "lost with the memory", "x: 3");
+  await shows(page.locator(".remark.kept"), Array(2).fill("on disk this log, term 1, vote for S3"));
 });
 
 walk("a write that never left is overwritten, and its retry takes effect once", async (page) => {

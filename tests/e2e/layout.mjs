@@ -136,7 +136,7 @@ export function misdrawnLogs() {
       const { entry } = newest.dataset;
       const above = headings.find((heading) => box(heading).right > (left + right) / 2);
       if (parseInt(above?.textContent) !== Number(entry.split("-")[1])) problems.push(`entry ${entry} is under ${above?.textContent}`);
-      if (right > box(table.parentElement).right + PX) problems.push(`entry ${entry} is out of sight`);
+      if (right > box(table.closest(".log-table")).right + PX) problems.push(`entry ${entry} is out of sight`);
     }
   }
   return problems;

@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
-import { becomes, button, counts, drawn, everywhere, fromMore, link, moment, node, reads, region, stand, words } from "./user.mjs";
+import {
+  becomes, button, counts, drawn, everywhere, fromMore, link, moment, newLeader, node, pick, reads, region, stand, words,
+} from "./user.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, isFirstVisit: true, reducedMotion: "reduce" };
 
@@ -85,7 +87,7 @@ walk("the table explains the first no-op, and typing after Skip to Write fills t
   await everywhere(page, "cat", "1");
 });
 
-walk("a click on a server hides its tip until the mouse moves on", async (page) => {
+walk("a label opens its menu, its last words restart, and a click hides the tip", async (page) => {
   const tip = page.locator(".stage-tip");
   await stand(page, 410_000);
   await node(page, "S3").click();
@@ -98,6 +100,16 @@ walk("a click on a server hides its tip until the mouse moves on", async (page) 
   await node(page, "S1").hover();
   await node(page, "S3").hover();
   await reads(tip, /restart S3/);
+
+  await page.locator(".stage-restart").click();
+  await becomes(page, "S3", "follower");
+  await stand(page, 2_000_000);
+  const leader = await newLeader(page);
+  const successor = leader === "S5" ? "S4" : "S5";
+  await button(page, `Actions for ${leader}`).click();
+  await pick(page, `Transfer leadership to ${successor}`);
+  await stand(page, 2_200_000);
+  await becomes(page, successor, "leader");
 });
 
 walk("the playhead never moves back while the run grows", async (page) => {

@@ -21,7 +21,7 @@ put = { key = "x", value = "1" }`;
 const CLOCK = /^Simulated time/;
 const TABS = ["Story", "Why", "Server",  "Links"];
 const CUTS = [/^Cut off /, "Three groups", "One link only…"];
-const SETTINGS = ["Seed", "Random seed", "Start again", "Defaults", "3 servers, with retries", "Figure 2 only"];
+const SETTINGS = ["Seed", "Random seed", "Start again", "Defaults", "3 servers and a proxy", "Figure 2 only"];
 
 /** Each row has the presses that lead somewhere, and the controls that are shown there. Only the less common
  * settings need a third press. */

@@ -104,7 +104,7 @@ walk("the lab works by touch on a phone", async (page) => {
   const small = await page.locator("button, [role=button], [role=tab], [role=slider], select").evaluateAll((all) =>
     all
       // A small server and the button of its menu take presses beyond their boxes.
-      .filter((one) => one.checkVisibility({ visibilityProperty: true }) && !one.matches("[data-node], .stage-more"))
+      .filter((one) => one.checkVisibility({ visibilityProperty: true }) && !one.matches("[data-node], [data-menu]"))
       .map((one) => ({ name: one.ariaLabel ?? one.textContent, box: one.getBoundingClientRect() }))
       .filter(({ box }) => box.width > 0 && (box.width < 33.9 || box.height < 43.9))
       .map(({ name, box }) => `${name}: ${box.width} × ${box.height}`),

@@ -189,8 +189,12 @@ walk("a large window shows nine writes, and the side panel leaves their type alo
 
 walk("five keys have their columns, and long words stay whole and distinct", async (page) => {
   await stand(page, 410_000);
+  await reads(page.locator(".store").filter({ hasText: /./ }), /^The stores are empty/);
   await writeAll(page, ["city=Lisbon", "country=Portugal", "river=Tagus", "food=sardines", "music=fado"]);
   await counts(page.locator(".store-key"), 5);
+  const [entry] = await boxes(page.locator(".logs .entry-mark"));
+  const [value] = await boxes(page.locator(".store bdi"));
+  assert.equal(value.height, entry.height);
 
   const writes = ["account:17:balance=100", "account:42:balance=100"];
   await writeAll(page, writes);

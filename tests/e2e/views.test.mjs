@@ -360,7 +360,7 @@ walk("the space-time diagram shows events and their causes", async (page) => {
 
 /** In the page: adds a cell to the logs as a new entry does, and makes the browser style it. */
 function addCell() {
-  const cell = document.querySelector("td.roped");
+  const cell = document.querySelector(".logs .entry").parentElement;
   const copy = cell.cloneNode(true);
   cell.after(copy);
   copy.getBoundingClientRect();

@@ -31,7 +31,6 @@ pub struct Theme {
     /// The colour of term 0.
     pub idle: String,
     idle_tint: String,
-    pub rope: String,
     pub water: String,
     pub bank: String,
     pub ink: String,
@@ -122,7 +121,6 @@ impl Theme {
             }),
             idle: token("--idle"),
             idle_tint: mix(&token("--idle"), TINT_PERCENT, &panel),
-            rope: token("--rope"),
             water: token("--water"),
             bank: token("--bank"),
             ink: token("--ink"),

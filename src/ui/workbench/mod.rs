@@ -43,7 +43,7 @@ use flotilla_app::session::{RunView, Session};
 use flotilla_app::settings::prepared_settings;
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_text::i18n::{between_sentences, width_in_letters};
+use flotilla_text::i18n::{between_sentences, say, width_in_letters};
 use flotilla_timeline::{MarkKind, MarkKinds};
 use main_view::MainView;
 use pictures::camera::PictureSettings;
@@ -64,7 +64,7 @@ use crate::ui::views::operations::form::{OperationForm, use_operation_form};
 use crate::ui::views::stage::headline;
 use crate::ui::views::story::RowRequest;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::hooks::{CLUSTER, Loaded, focus, use_loaded};
+use crate::ui::widgets::hooks::{CLUSTER, Loaded, focus, is_touch_screen, use_loaded};
 use crate::ui::widgets::tabs::Tab;
 use crate::ui::widgets::text::Lang;
 
@@ -311,7 +311,8 @@ impl Workbench {
 
         let sentence = narration.say(self.lang);
         let names = self.session.names();
-        let plain = (names != ServerNames::Ids).then(|| names.in_sentence(&sentence, self.lang));
+        let renamed = (names != ServerNames::Ids).then(|| names.in_sentence(&sentence, self.lang));
+        let plain = self.invitation().or(renamed);
         let waits = narration
             .needs_timeout
             .then(|| self.texts().needs_timeout());
@@ -339,6 +340,24 @@ impl Workbench {
                 }
             </p>
         }
+    }
+
+    /// The headline of the first rest.
+    fn invitation(&self) -> Option<String> {
+        let leader = self.view.untouched_leader?;
+        Some(if is_touch_screen() {
+            say!(
+                self.lang,
+                "{leader} leads. Write a value, or tap a server to crash it.",
+                leader
+            )
+        } else {
+            say!(
+                self.lang,
+                "{leader} leads. Write a value, or click a server to crash it.",
+                leader
+            )
+        })
     }
 
     /// The number of steps in the shown branch, prepared ones included. The settings at its start do not count.

@@ -40,7 +40,7 @@ impl Workbench {
             return None;
         }
 
-        let chosen = self.arrangement.beside.unwrap_or_else(|| self.preset_tab());
+        let chosen = self.chosen_tab();
         let usual = if self.is_lab() && self.session.is_race_on() {
             BesideTab::Timers
         } else {
@@ -70,6 +70,10 @@ impl Workbench {
         })
     }
 
+    fn chosen_tab(&self) -> Option<BesideTab> {
+        self.arrangement.beside.unwrap_or_else(|| self.preset_tab())
+    }
+
     /// The tab that a presentation asks for, or that the browser remembers.
     fn preset_tab(&self) -> Option<BesideTab> {
         let presentation = self.session.presenting().of.filter(|of| of.is_shown);
@@ -93,10 +97,17 @@ impl Workbench {
         let may = |verb| self.session.allows(&verb);
         html! {
             if !self.view.requests.is_empty() {
-                <Requests requests={ByAddress::new(&self.view.requests)} leader={self.menus().leader()} may_retry={may(Verb::Retry(1))}
+                <Requests requests={ByAddress::new(&self.view.requests)} clients={self.view.clients.clone()} may_list={self.has_room_under_logs()}
+                    leader={self.menus().leader()} may_retry={may(Verb::Retry(1))}
                     auto_retry={(may(Verb::AutoRetry(true)) && !self.has_settings()).then_some(self.run.has_auto_retry)} on_select={&self.on_select} />
             }
         }
+    }
+
+    /// `true` if a tall window leaves room under the rows of the logs.
+    fn has_room_under_logs(&self) -> bool {
+        const ROWS_MAX: usize = 5;
+        self.is_lab() && self.view.logs.len() <= ROWS_MAX
     }
 
     fn side_foot(&self) -> Html {
@@ -116,7 +127,7 @@ impl Workbench {
 
     /// The line that explains the entries.
     pub(crate) fn key(&self) -> Html {
-        let term = self.view.logs.iter().map(|log| log.log.last_term()).max();
-        html! { if self.has_key() { { logs::key(term.unwrap_or_default(), self.lang) } } }
+        let shows_variables = self.chosen_tab() == Some(BesideTab::Variables);
+        html! { if self.has_key() { { logs::key(&self.view.logs, shows_variables, self.lang) } } }
     }
 }

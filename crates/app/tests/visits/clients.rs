@@ -5,7 +5,7 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::composer::ComposerMsg;
 use flotilla_app::session::act::Act;
-use flotilla_app::session::view::{UndoTarget, featured_requests};
+use flotilla_app::session::view::{RequestSlot, UndoTarget, request_slots};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_simulator::scenario::{AddedStep, Verb};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
@@ -134,12 +134,37 @@ fn new_client_says_which_server_it_asks() {
 fn open_write_hides_no_later_result() {
     let mut tab = parted_lab();
     write(&mut tab, "3");
+    assert_eq!(slots(&tab, 2), "2 4");
+}
+
+/// The numbers of the requests under the logs, and the letter of a client that keeps an empty place.
+fn slots(tab: &Tab, room: usize) -> String {
     let view = tab.app.session().view();
-    let shown = featured_requests(&view.requests, 3);
-    assert_eq!(
-        Vec::from_iter(shown.iter().map(|request| request.record.number)),
-        [2, 4]
-    );
+    let slots = request_slots(&view.requests, &view.clients, room);
+    let names = slots.iter().map(|slot| match slot {
+        RequestSlot::Taken(request) => request.record.number.to_string(),
+        RequestSlot::Reserved(letter) => letter.to_string(),
+    });
+    Vec::from_iter(names).join(" ")
+}
+
+#[test]
+fn open_requests_follow_the_fixed_places_of_the_clients() {
+    let mut tab = Tab::new();
+    tab.run_for(410);
+    tab.act(Act::Do(Verb::Isolate(node(3).into())));
+    let clients = tab.app.session().view().clients;
+
+    tab.act(Act::ChooseClient(clients[1].beside));
+    write(&mut tab, "1");
+    assert_eq!(slots(&tab, 4), "A 1");
+
+    tab.act(Act::ChooseClient(clients[0].beside));
+    for value in ["2", "3", "4"] {
+        write(&mut tab, value);
+    }
+    assert_eq!(slots(&tab, 4), "4 1 2 3");
+    assert_eq!(slots(&tab, 3), "4 1 2");
 }
 
 #[test]
@@ -156,7 +181,8 @@ fn retried_write_takes_the_place_of_a_later_one() {
     tab.run_for(200);
     tab.act(Act::Do(Verb::Retry(2)));
     tab.run_for(100);
-    assert!(featured_requests(&tab.app.session().view().requests, 3)[0].was_already_saved);
+    assert_eq!(slots(&tab, 3), "2");
+    assert!(tab.app.session().view().requests[1].was_already_saved);
 }
 
 #[test]

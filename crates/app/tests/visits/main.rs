@@ -22,6 +22,7 @@ mod forecasts;
 mod homework;
 mod keys;
 mod lessons;
+mod log_marks;
 mod marking;
 mod memory;
 mod outcomes;

@@ -4,6 +4,7 @@ use flotilla_raft::Term;
 use yew::prelude::*;
 
 use super::texts::HelpTexts;
+use crate::ui::views::logs::entry::term_mark;
 use crate::ui::views::logs::texts::{EntryState, LogsTexts};
 use crate::ui::views::logs::{entry_mark, fold_mark, snapshot_mark};
 use crate::ui::views::spacetime::texts::SpaceTimeTexts;
@@ -56,6 +57,10 @@ fn log_marks(lang: Lang) -> Html {
         (
             html! { <span class="is-lost">{ entry_mark(Term(2), stored) }</span> },
             texts.just_deleted(),
+        ),
+        (
+            html! { <span class="entry hides-command">{ term_mark(Term(2)) }</span> },
+            texts.hidden_command(),
         ),
         ("no-op".into(), texts.no_op()),
         ("+S6".into(), texts.members()),

@@ -15,7 +15,7 @@ catalogue! {
         messages: "Messages";
         marks: "The table of logs";
         stored: "stored on this server";
-        volatile: "not yet on disk";
+        volatile: "only in memory: a crash loses it";
         committed: "the server knows that it is committed";
         applied: "applied to the state machine";
         committed_fact: "above the columns: these entries are committed, even if a server does not know it yet";
@@ -24,10 +24,11 @@ catalogue! {
         no_op: "a no-op entry: it has no command, and begins the term of a leader";
         members: "a new configuration: + gives a server a vote, − removes it, and a learner gets the log but has no vote";
         retry: "a retry: the request takes effect only once";
-        conflicts: "conflicts with the committed entry or with the leader's entry";
+        conflicts: "conflicts with the committed entry or with the leader's entry, or follows a conflict with a committed entry";
         snapshot: "discarded: a snapshot covers the log up to here";
         leads: "the server is a leader";
         is_down: "the server is down";
+        hidden_command: "an entry whose command has no room: press to see it";
         fold: "several entries, folded: press to open them";
         commit: "commitIndex: the server knows that the entries up to here are committed";
         differs: "the logs have different terms at this index";
@@ -35,6 +36,6 @@ catalogue! {
         matches: "matchIndex: the selected leader knows that the logs match up to here";
         ribbon: "The ribbon";
         ribbon_hint:
-            "Each server has a lane in the colour of its term. The lane is solid for a leader, thin for a candidate, and empty while the server is down. A blue wedge marks your action. A grey wedge marks a change in a server or the network. A red line marks a violation.";
+            "Each server has a lane in the colour of its term. The lane is solid for a leader, grey while the server is paused, and empty while it is down. Where the lanes have no room, one lane shows the leaders. A red line marks a violation.";
     }
 }

@@ -36,6 +36,8 @@ catalogue! {
         Release: "Release";
         Message: "Message";
         LeadNow: "Transfer leadership to it";
+        /// Before the names of the other servers, in the menu of the leader.
+        HandOver: "Hand over to";
         WipeDisk: "Wipe its disk";
         Disk: "Disk";
         DiskUsual: "Normal disk";

@@ -8,8 +8,9 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{FlightView, NodeView, RoleView};
 use flotilla_raft::{NodeId, Span};
+use flotilla_rules::SLOW_DISK;
 use flotilla_simulator::scenario::{InFlight, Links, NodeWord, Selector, Verb};
-use flotilla_simulator::sim::{ClockRate, NodeChange, SpanRange};
+use flotilla_simulator::sim::{ClockRate, NodeChange};
 use flotilla_text::i18n::say;
 use yew::Callback;
 
@@ -22,8 +23,6 @@ use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::text::Lang;
 
-/// A slow disk's time for a write: an entry visibly waits for it, but an election does not fail.
-const SLOW_DISK: Span = Span::from_millis(50);
 /// Later messages overtake a message with this delay, and no election timer runs out.
 const DELAY: Span = Span::from_millis(100);
 
@@ -184,9 +183,9 @@ impl Menus {
             self.wipe(id),
             self.named(MenuText::TimeOutNow, Verb::Timeout(id.into()))
                 .beginning(),
-            self.named(MenuText::LeadNow, Verb::Transfer(id.into())),
             self.named(MenuText::TakeSnapshot, Verb::Snapshot(id.into())),
         ];
+        items.extend(self.transfers(id));
         if self.session.is_challenge() {
             items.extend(self.links(id));
         }
@@ -204,6 +203,22 @@ impl Menus {
             items.remove(0);
         }
         items
+    }
+
+    /// The leader's menu has a row of the servers to which it can hand over. Another server's has one item.
+    fn transfers(&self, id: NodeId) -> Vec<Item> {
+        if self.leader() != Some(id) {
+            return vec![self.named(MenuText::LeadNow, Verb::Transfer(id.into()))];
+        }
+
+        let others = self.nodes.iter().filter(|other| other.id != id);
+        let items = others.map(|other| {
+            let server = other.id;
+            let label = say!(self.lang, "Transfer leadership to {server}", server);
+            self.item(label, Verb::Transfer(server.into()))
+                .in_action_row(MenuText::HandOver.get(self.lang), server.to_string())
+        });
+        items.collect()
     }
 
     /// Cuts or heals each link of a server. Keys cannot reach a link on the stage.
@@ -228,14 +243,13 @@ impl Menus {
 
     fn disks(&self, node: &NodeView) -> [Item; 3] {
         let disk = node.disk;
-        let slow = SpanRange::exactly(SLOW_DISK);
         let all = [
             (
                 MenuText::DiskUsual,
                 MenuText::DiskUsualShort,
                 Some(disk.usual),
             ),
-            (MenuText::DiskSlow, MenuText::DiskSlowShort, Some(slow)),
+            (MenuText::DiskSlow, MenuText::DiskSlowShort, Some(SLOW_DISK)),
             (MenuText::DiskHangs, MenuText::DiskHangsShort, None),
         ];
 
@@ -243,7 +257,7 @@ impl Menus {
             let is_checked = match text {
                 MenuText::DiskHangs => disk.hangs,
                 MenuText::DiskUsual => !disk.hangs && disk.sync == disk.usual,
-                _ => !disk.hangs && disk.sync == slow && slow != disk.usual,
+                _ => !disk.hangs && disk.sync == SLOW_DISK && SLOW_DISK != disk.usual,
             };
 
             let hangs = sync.is_none();

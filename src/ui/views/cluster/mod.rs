@@ -178,7 +178,7 @@ fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
         (Press::Server(id) | Press::Menu(id, _), _) if is_watched => select(Selection::Node(id)),
         (Press::Link(..), _) if is_watched => {}
 
-        (Press::Server(id) | Press::Label(id), Some(draft)) => {
+        (Press::Server(id) | Press::Label(id, _), Some(draft)) => {
             props.on_draft.emit(draft.toggled(id));
         }
         (Press::Dropped { server, beside }, Some(draft)) => {
@@ -190,8 +190,10 @@ fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
         (Press::TimeOut(id), None) => props.menus.on_act.emit(Act::Do(Verb::Timeout(id.into()))),
         (Press::Write(id), None) => props.menus.on_act.emit(Act::WriteTo(id)),
         (Press::Client(beside), None) => props.menus.on_act.emit(Act::ChooseClient(beside)),
-        (Press::Label(id), None) => select(Selection::Node(id)),
-        (Press::Menu(id, at), None) => return Some((MenuSubject::Server(id), at)),
+        (Press::Label(id, _), None) if !props.has_menus => select(Selection::Node(id)),
+        (Press::Menu(id, at) | Press::Label(id, at), None) => {
+            return Some((MenuSubject::Server(id), at));
+        }
         (Press::Link(one, other, at), None) => return Some((MenuSubject::Link(one, other), at)),
         (Press::Flight(selection, at), None) => {
             select(selection);

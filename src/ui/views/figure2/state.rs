@@ -13,6 +13,8 @@ use yew::prelude::*;
 use super::texts::FigureTexts;
 use crate::ui::texts::field_terms::term_of;
 use crate::ui::views::logs::entry::{entry_chip_of, entry_state, payload_text};
+use crate::ui::views::logs::texts::LogsTexts;
+use crate::ui::views::logs::with_older_value;
 
 /// The box shows the end of a longer log.
 const ENTRIES_MAX: u64 = 4;
@@ -89,10 +91,15 @@ struct StateValues<'a> {
 impl StateValues<'_> {
     /// In the order of the figure.
     fn all(&self, log: &LogView) -> [Html; 7] {
-        let stored = self.server.hard_state();
+        let state = self.server.hard_state();
+        let term = self.persistent("currentTerm", &state.current_term.into());
+        let vote = self.persistent("votedFor", &state.voted_for.into());
+        let older_term = log.older_term().map(|term| term.to_string());
+        let older_vote = log.older_vote().map(|vote| self.text(&vote.into()));
+        let texts = LogsTexts::new(self.texts.lang());
         [
-            self.persistent("currentTerm", &stored.current_term.into()),
-            self.persistent("votedFor", &stored.voted_for.into()),
+            with_older_value(term, older_term, log, texts),
+            with_older_value(vote, older_vote, log, texts),
             self.log(log),
             self.volatile("commitIndex", self.server.commit_index()),
             self.volatile("lastApplied", self.server.last_applied()),

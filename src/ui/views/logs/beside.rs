@@ -1,7 +1,7 @@
 //! The column beside the logs, and the three tabs that choose it.
 
 use flotilla_app::session::view::{BesideNeeds, VariableColumn};
-use flotilla_text::i18n::{Lang, catalogue};
+use flotilla_text::i18n::{Lang, catalogue, width_in_letters};
 use yew::prelude::*;
 
 use super::texts::LogsTexts;
@@ -60,12 +60,32 @@ impl Beside {
         })
     }
 
-    /// The tabs, and the id of the element that they control.
-    pub(super) fn tabs(&self, has_room: bool, lang: Lang) -> (Html, String) {
-        let texts = LogsTexts::new(lang);
-        let logs = (self.is_optional || !has_room).then_some((LOGS, texts.title()));
+    /// The id and the title of each tab.
+    fn titles(&self, has_room: bool, lang: Lang) -> Vec<(&'static str, &'static str)> {
+        let logs = (self.is_optional || !has_room).then_some((LOGS, LogsTexts::new(lang).title()));
         let tabs = TABS.map(|tab| (tab.id(), tab.get(lang)));
-        let tabs = Vec::from_iter(logs.into_iter().chain(tabs));
+        logs.into_iter().chain(tabs).collect()
+    }
+
+    /// The width that the tabs take in the line of the title, in pixels at scale 1.
+    pub(super) fn tabs_width(&self, lang: Lang) -> f64 {
+        const LETTER: f64 = 7.2;
+        const PADDING: f64 = 18.0;
+        let titles = self.titles(true, lang).into_iter();
+        titles
+            .map(|(_, title)| PADDING + LETTER * width_in_letters(title) as f64)
+            .sum()
+    }
+
+    /// `true` if the tab is the subject of a presentation, so that the logs make room for it.
+    pub(super) fn comes_first(&self) -> bool {
+        self.is_optional && self.tab() == Some(BesideTab::Store)
+    }
+
+    /// The tabs, and the id of the chosen one.
+    pub(super) fn tabs(&self, has_room: bool, lang: Lang) -> (Html, &'static str) {
+        let texts = LogsTexts::new(lang);
+        let tabs = self.titles(has_room, lang);
 
         let shown = self.tab().filter(|_| has_room || self.is_chosen);
         let shown = shown.map_or(LOGS, BesideTab::id);
@@ -81,13 +101,15 @@ impl Beside {
             }
         });
         let list = html! { <div {onclick}>{ list }</div> };
-        (list, format!("sheet-{shown}"))
+        (list, shown)
     }
 }
 
 /// A column that can draw itself in any width that meets its needs.
 pub(crate) struct BesideColumn {
     pub needs: BesideNeeds,
+    /// Names that stand above its headings, each with the number of columns that it covers.
+    pub groups: Vec<(String, usize)>,
     pub cells: Box<dyn Fn(f64) -> BesideCells>,
     pub line: Option<BesideLine>,
 }

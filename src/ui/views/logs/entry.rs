@@ -155,12 +155,13 @@ pub(crate) struct EntryButtonProps {
     pub index_shift: u64,
     pub entry: Entry<SharedCommand>,
     pub state: EntryState,
-    /// `true` if the committed entry, or else the leader's, has another term.
-    pub differs: bool,
+    /// The reason why it is drawn in red.
+    pub conflict: Option<&'static str>,
     /// `true` if a violation or another finding is about this entry.
     pub is_suspect: bool,
     /// `true` if an earlier entry of the same log has the same request.
     pub is_retry: bool,
+    /// `None` in a narrow column.
     pub command: Option<ShownCommand>,
     /// `true` if the user has watched the entry arrive, so that it fades into its place.
     pub is_arriving: bool,
@@ -191,8 +192,9 @@ pub(crate) fn EntryButton(props: &EntryButtonProps) -> Html {
     let class = classes!(
         "entry",
         arrival.is_some().then_some("lands"),
-        props.differs.then_some("differs"),
+        props.conflict.map(|_| "differs"),
         props.is_suspect.then_some("suspect"),
+        (props.command.is_none() && has_command(index, entry)).then_some("hides-command"),
     );
     // The text is too short to be read aloud: the title is the button's name.
     html! {
@@ -204,6 +206,10 @@ pub(crate) fn EntryButton(props: &EntryButtonProps) -> Html {
             if props.is_retry { <span class="retry" aria-hidden="true">{ "↻" }</span> }
         </button>
     }
+}
+
+fn has_command(index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
+    !matches!(entry.payload, Payload::Noop | Payload::Unknown) && !is_starting_entry(index, entry)
 }
 
 /// Lists the entry's index, term and command, and the meaning of each of its marks.
@@ -223,10 +229,10 @@ fn describe_entry(props: &EntryButtonProps) -> String {
 
     let labels = [
         Some(&*name),
-        (!state.durable).then(|| texts.not_durable()),
+        (!state.durable).then(|| texts.only_in_memory()),
         state.committed.then(|| texts.committed()),
         state.applied.then(|| texts.applied()),
-        props.differs.then(|| texts.differs()),
+        props.conflict,
         props.is_retry.then(|| texts.retry()),
         props.is_suspect.then(|| texts.suspect()),
     ];

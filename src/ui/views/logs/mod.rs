@@ -9,22 +9,23 @@ mod stores;
 pub(crate) mod table;
 pub(crate) mod texts;
 mod timers;
+mod variables;
 
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use beside::BesideColumn;
 pub(crate) use beside::{Beside, BesideContent, BesideTab};
-use beside::{BesideCells, BesideColumn};
 use decision::TableDecision;
-use entry::{EntryButton, entry_state, members_text, words_in};
+use entry::{EntryButton, entry_state, words_in};
 pub(crate) use entry::{entry_mark, fold_mark, snapshot_mark};
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{
-    Banks, BesideNeeds, CommandWords, EntryForm, FeaturedEntries, LogView, RowTerms, Spotlight,
-    TablePlay, VariableColumn, VariableValue,
+    Banks, CommandWords, EntryForm, FeaturedEntries, LogView, RowTerms, Spotlight, TablePlay,
+    VariableColumn, VariableValue,
 };
 use flotilla_decision::DecisionMark;
 use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Term};
@@ -39,6 +40,8 @@ pub(crate) use stores::Stores;
 use table::{CommandRoom, LogTable, TableContent, TableRow};
 use texts::LogsTexts;
 pub(crate) use timers::Timers;
+use variables::VariableCells;
+pub(crate) use variables::with_older_value;
 use yew::prelude::*;
 
 use crate::ui::widgets::hooks::{use_is_twin, use_server_names};
@@ -46,9 +49,6 @@ use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::term_style;
 
-/// The width of a letter in a heading and in a value, in pixels.
-const HEADING_LETTER: f64 = 6.7;
-const VALUE_LETTER: f64 = 7.8;
 /// A narrower column has no room for the words "on its way".
 const AWAITED_WIDTH: f64 = 64.0;
 /// Under a load, every cell changes all the time, so each further column costs time in every frame.
@@ -150,19 +150,7 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
         texts.title()
     };
 
-    let mut values = props
-        .shown_variables()
-        .iter()
-        .flat_map(|column| &column.values);
-    let has_sent_ahead = values.any(|value| matches!(value, Some(VariableValue::SentAhead(..))));
-    let table = html! {
-        <div class="column-fills">
-            <LogTable {content} />
-            if let Some(BesideContent::Variables(_)) = props.beside_content() {
-                <small class="sent-ahead">if has_sent_ahead { { texts.sent_ahead() } }</small>
-            }
-        </div>
-    };
+    let table = html! { <div class="column-fills"><LogTable {content} /></div> };
     panel(class, title, note, table)
 }
 
@@ -207,14 +195,20 @@ fn has_only_no_ops(logs: &[LogView], index: LogIndex) -> bool {
         .all(|entry| entry.payload == Payload::Noop)
 }
 
-/// The line under the table. Its samples have the colour of `term`.
-pub(crate) fn key(term: Term, lang: Lang) -> Html {
+/// The line under the table. Its samples have the colour of the highest term. It names hatching only while some is in sight.
+pub(crate) fn key(logs: &[LogView], shows_variables: bool, lang: Lang) -> Html {
     let texts = LogsTexts::new(lang);
+    let terms = logs.iter().map(|log| log.log.last_term());
+    let term = terms.fold(Term(1), Term::max);
+    let has_hatching = logs.iter().any(|log| {
+        log.has_unwritten_entries() || shows_variables && log.hard_state != log.durable_state
+    });
     html! {
-        <p class="log-key" style={term_style(term.max(Term(1)))}>
+        <p class="log-key" style={term_style(term)}>
+            <span><b>{ term.0 }</b><span>{ texts.key_term() }<span class="key-colour">{ " " }{ texts.key_colour() }</span></span></span>
             <span><i class="filled" />{ texts.key_filled() }</span>
             <span><i />{ texts.key_outlined() }</span>
-            <span><i class="terms" />{ texts.key_term() }</span>
+            if has_hatching { <span><i class="hatched" />{ texts.only_in_memory() }</span> }
         </p>
     }
 }
@@ -240,7 +234,10 @@ impl ServerLogs {
             .and_then(Selection::entry)
             .map(|(_, index)| index);
         let wanted = props.suspects.index.into_iter().chain(selected);
-        let marked = |index: LogIndex| if props.marks_conflicts { index.0 } else { 0 };
+        // The marks stand directly above the first row, so they must be true of its entries.
+        let top = rows.first().map(|row| &props.logs[row.key]);
+        let top = top.filter(|_| props.marks_conflicts);
+        let marked = |index| top.map_or(0, |log| log.before_differing(index).0);
 
         TableContent {
             is_of_run: true,
@@ -297,45 +294,17 @@ impl ServerLogs {
                 StoreColumn::of(stores, self.props.is_moving, self.texts)
             }
             BesideContent::Timers(timers) => timers.column(self.texts.lang()),
-            BesideContent::Variables(columns) => self.variables_column(columns),
+            BesideContent::Variables(columns) => self.variables(columns).tab(),
         }
     }
 
-    /// The variables share any further width evenly.
-    fn variables_column(&self, columns: &[VariableColumn]) -> BesideColumn {
-        let headings = Vec::from_iter(columns.iter().map(|column| self.heading(column)));
-        let rows = Vec::from_iter((0..self.props.logs.len()).map(|key| self.values(columns, key)));
-        let least: f64 = headings.iter().map(|(_, width)| width).sum();
-
-        let cells = move |width: f64| {
-            let further = (width - least) / headings.len() as f64;
-            let widened = headings
-                .iter()
-                .map(|(heading, own)| (heading.clone(), own + further));
-            BesideCells {
-                headings: widened.collect(),
-                rows: rows.clone(),
-            }
-        };
-        BesideColumn {
-            needs: BesideNeeds {
-                tab: BesideTab::Variables.id(),
-                least,
-                whole: least,
-                most: 1.4 * least,
-            },
-            cells: Box::new(cells),
-            line: None,
+    fn variables<'a>(&'a self, columns: &'a [VariableColumn]) -> VariableCells<'a> {
+        VariableCells {
+            columns,
+            logs: &self.props.logs,
+            names: &self.names,
+            texts: self.texts,
         }
-    }
-
-    fn values(&self, columns: &[VariableColumn], key: usize) -> Html {
-        let values = columns
-            .iter()
-            .map(|column| column.values.get(key).copied().flatten());
-        Html::from_iter(
-            values.map(|value| html! { <td class="log-note">{ self.value(value) }</td> }),
-        )
     }
 
     fn lost_indices(&self) -> Vec<u64> {
@@ -419,7 +388,7 @@ impl ServerLogs {
     fn note_headings(&self) -> Vec<(Html, f64)> {
         let mut headings = Vec::new();
         for column in &self.props.variables {
-            headings.push(self.heading(column));
+            headings.push(self.variables(&self.props.variables).heading(column));
         }
         headings.extend(self.heading_of_labels());
         if let Some(column) = &self.added {
@@ -500,12 +469,15 @@ impl ServerLogs {
             Some(remarks::doomed(index, self.texts))
         } else if self.counts(log) {
             Some(remarks::copies(
-                log,
                 &self.names.of(log.id),
                 log.copies?,
                 self.is_of_lab() && self.props.is_playing,
                 self.texts,
             ))
+        } else if log.down && matches!(self.props.beside_content(), Some(BesideContent::Store(_))) {
+            Some(remarks::kept(log, &self.names, self.texts))
+        } else if log.has_unwritten_entries() && self.props.is_moving {
+            Some(remarks::only_in_memory(self.texts))
         } else if self.explains_no_op(log) {
             Some(remarks::no_op(self.texts))
         } else {
@@ -533,7 +505,7 @@ impl ServerLogs {
 
     /// The cells after a server's log.
     fn notes(&self, server: NodeId, key: usize) -> Html {
-        let mut cells = vec![self.values(&self.props.variables, key)];
+        let mut cells = vec![self.variables(&self.props.variables).row(key)];
         cells.extend(self.label(server));
         if let Some(column) = &self.added {
             cells.extend(column.cells.get(key).cloned());
@@ -566,44 +538,6 @@ impl ServerLogs {
         let label = labels.iter().find(|(id, _)| *id == server);
         let text = label.map_or("", |(_, text)| text);
         (!labels.is_empty()).then(|| html! { <td class="log-label">{ text }</td> })
-    }
-
-    fn value(&self, value: Option<VariableValue>) -> String {
-        match value {
-            None => "–".to_owned(),
-            Some(VariableValue::Index(index)) => self.names.index(index).to_string(),
-            Some(VariableValue::SentAhead(index, ahead)) => {
-                format!("{} +{ahead}", self.names.index(index))
-            }
-            Some(VariableValue::Term(term)) => term.to_string(),
-            Some(VariableValue::Server(id)) => self.names.of(id),
-            Some(VariableValue::Members(members)) => members_text(&members),
-        }
-    }
-
-    /// The paper's name stands in two lines, such as `commit` above `Index`.
-    fn heading(&self, column: &VariableColumn) -> (Html, f64) {
-        let name = column.variable.name();
-        let (upper, lower) = name.split_at(name.rfind(char::is_uppercase).unwrap_or(name.len()));
-        let glossary_term = match column.variable {
-            Variable::CommitIndex => Some("commit-index"),
-            Variable::MatchIndex => Some("match-index"),
-            Variable::NextIndex => Some("next-index"),
-            Variable::Configuration => Some("configuration"),
-            _ => None,
-        };
-
-        let longest = column
-            .values
-            .iter()
-            .map(|&value| self.value(value).chars().count())
-            .max();
-        let heading_width = HEADING_LETTER * upper.len().max(lower.len()) as f64;
-        let width = heading_width.max(VALUE_LETTER * longest.unwrap_or(0) as f64);
-        (
-            html! { <span data-term={glossary_term}>{ upper }<wbr />{ lower }</span> },
-            width + 10.0,
-        )
     }
 
     /// Selects the server. Tab reaches the first name, and the arrows lead on from there.
@@ -658,9 +592,19 @@ impl ServerLogs {
         let command = room.and_then(|room| Some((words_in(log, index, self.texts)?, room.form)));
         html! {
             <EntryButton node={log.id} {index} index_shift={self.names.index_shift()} entry={entry.clone()}
-                state={entry_state(log, index)} differs={props.marks_conflicts && log.differing.contains(&index.0)} {is_suspect}
+                state={entry_state(log, index)} conflict={self.conflict(log, index)} {is_suspect}
                 is_retry={first_copy(&log.log, index).is_some()} {command} {is_arriving}
                 {is_selected} on_select={&props.on_select} texts={self.texts} />
+        }
+    }
+
+    fn conflict(&self, log: &LogView, index: LogIndex) -> Option<&'static str> {
+        if !self.props.marks_conflicts || !log.conflicting.contains(&index.0) {
+            None
+        } else if log.differing.contains(&index.0) {
+            Some(self.texts.differs())
+        } else {
+            Some(self.texts.follows_conflict())
         }
     }
 

@@ -1,20 +1,18 @@
-//! The words at the end of a log: the copies of a leader's newest entry, the fate of conflicting entries, or what a no-op is.
+//! The words at the end of a log: the copies of a leader's newest entry, the fate of conflicting entries, what is on
+//! the disk, or what a no-op is.
 
+use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{Copies, Label, LogView};
-use flotilla_raft::NodeSet;
+use flotilla_raft::{LogIndex, NodeSet, Term};
+use flotilla_text::i18n::list;
 use yew::prelude::*;
 
 use super::texts::LogsTexts;
-use crate::ui::widgets::theme::term_style;
 
-/// With more, the dots have no room.
-const DOTS_MAX: usize = 5;
-
-/// Counts the servers that store the entry. A dot is full once the leader has that server's reply.
+/// Counts the servers that store the entry.
 ///
 /// A reader has no time for two counts, so a table that `is_brief` has only the leader's once a majority stores the entry.
 pub(super) fn copies(
-    log: &LogView,
     name: &str,
     Copies {
         stored,
@@ -37,9 +35,6 @@ pub(super) fn copies(
     let needed = confirmed.needed;
     let replied = confirmed.counted.intersection(voters).len();
     let stored = stored.intersection(voters).len();
-    let dots = (0..needed).map(|dot| {
-        html! { <i class={classes!((dot < stored).then_some("stored"), (dot < replied).then_some("known"))} /> }
-    });
     let awaiting_disk = awaiting_disk.intersection(voters).len();
     let status = if stored < needed && awaiting_disk > 0 {
         texts.await_disks(awaiting_disk)
@@ -53,9 +48,8 @@ pub(super) fn copies(
 
     let has_count = !is_brief || stored < needed;
     html! {
-        <p class="remark copies" style={term_style(log.log.last_term())} title={texts.copies_are()}>
+        <p class="remark copies" title={texts.copies_are()}>
             if has_count { <b>{ count(voters) }</b> }
-            if needed <= DOTS_MAX { <span class="dots" aria-hidden="true">{ for dots }</span> }
             <small class={classes!((stored < needed || !has_count).then_some("needs"))}>{ " " }{ status }</small>
         </p>
     }
@@ -69,6 +63,33 @@ pub(super) fn doomed(index: u64, texts: LogsTexts) -> Html {
 /// For conflicting entries whose writes a retry has saved elsewhere.
 pub(super) fn old_copy(texts: LogsTexts) -> Html {
     html! { <p class="remark old-copy"><b>{ texts.old_copy() }</b><small>{ " " }{ texts.retry_saved() }</small></p> }
+}
+
+/// Lists what the disk of a server that is down has kept.
+pub(super) fn kept(log: &LogView, names: &ServerNames, texts: LogsTexts) -> Html {
+    let term = log.hard_state.current_term;
+    let vote = log.hard_state.voted_for;
+    let parts = [
+        (log.log.base().0 > LogIndex::ZERO).then(|| texts.kept_snapshot().to_owned()),
+        (log.log.last_index() > log.log.base().0).then(|| texts.kept_log().to_owned()),
+        (term > Term::ZERO).then(|| texts.kept_term(term)),
+        vote.map(|candidate| texts.kept_vote(&names.of(candidate))),
+    ];
+    let parts = Vec::from_iter(parts.into_iter().flatten());
+
+    html! {
+        <p class="remark kept">
+            if parts.is_empty() {
+                <b>{ texts.empty_disk() }</b>
+            } else {
+                <b>{ texts.on_disk() }</b><small>{ " " }{ list(&parts, texts.lang()) }</small>
+            }
+        </p>
+    }
+}
+
+pub(super) fn only_in_memory(texts: LogsTexts) -> Html {
+    html! { <p class="remark unwritten">{ texts.only_in_memory() }</p> }
 }
 
 pub(super) fn no_op(texts: LogsTexts) -> Html {

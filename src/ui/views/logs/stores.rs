@@ -16,13 +16,17 @@ use crate::ui::widgets::theme::term_style;
 
 /// The width of the arrow, of the padding of a key's column, and of the end of a store, in pixels.
 const ARROW: f64 = 16.0;
-const PADDING: f64 = 8.0;
-const END: f64 = 16.0;
-/// The width in which two short keys fit, and in which a store has room to spare.
+const PADDING: f64 = 10.0;
+const END: f64 = 10.0;
+/// The width of a letter of a value.
+const LETTER: f64 = 7.8;
+/// A short value's cell grows to this width if there is room.
+const CELL: f64 = 72.0;
+/// The width in which two short keys fit, and in which a sentence needs only one line.
 const LEAST: f64 = 130.0;
-const GENEROUS: f64 = 210.0;
-/// More keys than a laptop has room for.
-const KEYS_MAX: usize = 12;
+const SENTENCE: f64 = 180.0;
+/// More keys than a wide window has room for.
+const KEYS_MAX: usize = 24;
 /// The search for keys whose values differ reads so many of each store.
 const COMPARED_MAX: usize = 200;
 
@@ -77,7 +81,7 @@ impl Stores {
             .map(|text| width_in_letters(&text));
         KeyColumn {
             key: key.to_owned(),
-            width: PADDING + SMALL_LETTER * letters.max().unwrap_or(0) as f64,
+            width: PADDING + LETTER * letters.max().unwrap_or(0) as f64,
         }
     }
 
@@ -95,6 +99,7 @@ impl Stores {
 }
 
 /// A key with its own column.
+#[derive(Clone)]
 struct KeyColumn {
     key: String,
     width: f64,
@@ -126,19 +131,35 @@ impl StoreColumn {
             texts,
         };
 
-        let widths = column.columns.iter().map(|column| column.width);
-        let first = widths.clone().next().unwrap_or(0.0);
-        let whole = ARROW + widths.sum::<f64>() + column.rest_width(column.columns.len());
-        let least = LEAST.max(ARROW + first + column.rest_width(1));
         BesideColumn {
-            needs: BesideNeeds {
-                tab: BesideTab::Store.id(),
-                least,
-                whole,
-                most: whole.max(GENEROUS),
-            },
+            needs: column.needs(),
+            groups: Vec::new(),
             cells: Box::new(move |width| column.cells(width)),
             line: None,
+        }
+    }
+
+    /// Empty stores reserve no width, unless a row has to say that its store is lost.
+    fn needs(&self) -> BesideNeeds {
+        let widths = self.columns.iter().map(|column| column.width);
+        let edges = ARROW + self.rest_width(self.columns.len());
+        let least = match self.columns.first() {
+            Some(first) => LEAST.max(ARROW + first.width + self.rest_width(1)),
+            None if self.stores.states.iter().any(|state| state.down) => LEAST,
+            None => 0.0,
+        };
+
+        let generous: f64 = widths.clone().map(|width| width.max(CELL)).sum();
+        let (whole, most) = if self.columns.is_empty() {
+            (least, SENTENCE)
+        } else {
+            (edges + widths.sum::<f64>(), edges + generous)
+        };
+        BesideNeeds {
+            tab: BesideTab::Store.id(),
+            least,
+            whole,
+            most,
         }
     }
 
@@ -151,19 +172,59 @@ impl StoreColumn {
         }
     }
 
-    /// The columns that fit, in the order of their keys.
-    fn fitting(&self, width: f64) -> Vec<&KeyColumn> {
-        let mut fitting = Vec::from_iter(&self.columns);
-        while fitting.len() > 1
-            && ARROW + total_width(&fitting) + self.rest_width(fitting.len()) > width + 0.01
-        {
+    /// The columns that fit, in the order of their keys. They share the width that is left.
+    fn fitting(&self, width: f64) -> Vec<KeyColumn> {
+        let spare = |columns: &[KeyColumn]| {
+            width - ARROW - total_width(columns) - self.rest_width(columns.len())
+        };
+        let mut fitting = self.columns.clone();
+        while fitting.len() > 1 && spare(&fitting) < -0.01 {
             fitting.pop();
         }
-        fitting.sort_by_key(|column| &column.key);
+
+        let share = spare(&fitting).max(0.0) / fitting.len() as f64;
+        for column in &mut fitting {
+            column.width += share;
+        }
+        fitting.sort_by(|one, other| one.key.cmp(&other.key));
         fitting
     }
 
+    /// One sentence stands in the first row of a running server.
+    fn empty_cells(&self, width: f64) -> BesideCells {
+        let texts = self.texts;
+        let first = self.stores.running().next().map(|state| state.id);
+        let rows = self.stores.states.iter().map(|state| {
+            html! {
+                if state.down {
+                    { self.lost_store(1) }
+                } else {
+                    <td class="store is-empty">
+                        if first == Some(state.id) && width >= 0.99 * LEAST { <p class="remark">{ texts.stores_are_empty() }</p> }
+                    </td>
+                }
+            }
+        });
+
+        let name = html! { <span class="visually-hidden">{ texts.store_is() }</span> };
+        BesideCells {
+            headings: vec![(name, width)],
+            rows: rows.collect(),
+        }
+    }
+
+    fn lost_store(&self, span: usize) -> Html {
+        html! {
+            <td key={span} class="store is-down" colspan={span.to_string()} title={self.texts.store_is_volatile()}>
+                <p class="remark">{ self.texts.store_is_lost() }</p>
+            </td>
+        }
+    }
+
     fn cells(&self, width: f64) -> BesideCells {
+        if self.columns.is_empty() {
+            return self.empty_cells(width);
+        }
         let columns = self.fitting(width);
         let texts = self.texts;
 
@@ -185,26 +246,24 @@ impl StoreColumn {
         }
     }
 
-    fn row(&self, state: &StateView, columns: &[&KeyColumn]) -> Html {
-        let texts = self.texts;
-        let span = columns.len() + 1;
+    fn row(&self, state: &StateView, columns: &[KeyColumn]) -> Html {
+        if state.down {
+            // The arrow and the count have a column each.
+            return self.lost_store(columns.len() + 2);
+        }
         html! {
             <>
                 <td class="store-arrow" />
-                if state.down {
-                    <td key={span} class="store is-down" colspan={span.to_string()} title={texts.store_is_volatile()}>{ texts.down() }</td>
-                } else {
-                    for column in columns {
-                        <td class="store" onclick={&self.stores.on_open}>{ self.value(state, &column.key) }</td>
-                    }
-                    <td class="store is-rest">if !columns.is_empty() { { self.rest(state, columns) } }</td>
+                for column in columns {
+                    <td class="store" onclick={&self.stores.on_open}>{ self.value(state, &column.key) }</td>
                 }
+                <td class="store is-rest">{ self.rest(state, columns) }</td>
             </>
         }
     }
 
     /// Counts the keys that are not shown. It is marked like a value if one of them differs.
-    fn rest(&self, state: &StateView, columns: &[&KeyColumn]) -> Html {
+    fn rest(&self, state: &StateView, columns: &[KeyColumn]) -> Html {
         let texts = self.texts;
         let shown = columns.iter();
         let shown = shown.filter(|column| value(state, &column.key).is_some());
@@ -262,7 +321,7 @@ impl StoreColumn {
     }
 }
 
-fn total_width(columns: &[&KeyColumn]) -> f64 {
+fn total_width(columns: &[KeyColumn]) -> f64 {
     columns.iter().map(|column| column.width).sum()
 }
 

@@ -1,5 +1,5 @@
-//! The one table of logs, as the paper draws them: a row for each server, and the indices along the top. Each log is a
-//! raft: its entries lie on two ropes. A river runs between the rows of servers that cannot reach each other.
+//! The one table of logs, as the paper draws them: a row for each server, and the indices along the top. A river
+//! runs between the rows of servers that cannot reach each other.
 //!
 //! Browsers keep old measures of a fixed table. Chromium keeps a cell's width when its `colspan` changes, so such a cell
 //! has its span as its key, and a change replaces it. WebKit keeps the columns' widths: see [`refresh_columns`].
@@ -30,12 +30,14 @@ use crate::ui::widgets::hooks::{length, use_kept_focus, use_media, use_size, wak
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::widgets::theme::{term_style, use_theme};
 
-/// The word "committed" needs so many pixels.
-const COMMITTED_WIDTH: f64 = 80.0;
+/// The word "committed" needs so many pixels for its tick and its margins, beside its letters.
+const TICK_WIDTH: f64 = 20.0;
 /// In shorter logs, a few presses on the folds reach every index.
 const LONG_LOG: u64 = 40;
 /// The height of each line under the table, in pixels. `tables.css` has the same.
 const FOOT_LINE: f64 = 32.0;
+/// The height of the line with the names of groups of columns.
+const GROUPS_LINE: f64 = 16.0;
 /// The letters of `snapshot 1–10: `, and its margins.
 const SNAPSHOT_NAME: usize = 18;
 
@@ -176,6 +178,7 @@ impl TableContent {
             _ => 0,
         };
         let foot_lines = u8::from(self.has_foot(opened)) + u8::from(self.has_decisions);
+        let has_groups = !self.groups().is_empty();
 
         TableNeeds {
             rows: self.rows.iter().map(|row| &row.terms).collect(),
@@ -201,9 +204,14 @@ impl TableContent {
             notes_width: self.note_headings.iter().map(|(_, width)| width).sum(),
             has_tabs: self.beside.is_some(),
             beside: self.column.as_ref().map(|column| column.needs),
+            is_beside_first: self.beside.as_ref().is_some_and(Beside::comes_first),
             snapshot_width: SMALL_LETTER * snapshot_letters as f64,
-            foot: FOOT_LINE * f64::from(foot_lines),
+            foot: FOOT_LINE * f64::from(foot_lines) + GROUPS_LINE * f64::from(has_groups),
         }
+    }
+
+    fn groups(&self) -> &[(String, usize)] {
+        self.column.as_ref().map_or(&[], |column| &column.groups)
     }
 
     fn is_long(&self) -> bool {
@@ -247,7 +255,7 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     if !measures.has_room_beside && beside.is_some_and(|beside| beside.is_chosen) {
         measures.show_only_beside();
     }
-    let (tabs, id) = beside
+    let (tabs, chosen_tab) = beside
         .map(|beside| beside.tabs(measures.has_room_beside, lang))
         .unzip();
     let column = content.column.as_ref().zip(measures.beside_width);
@@ -272,9 +280,19 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
         Decimal(measures.scale * unit),
         Decimal(measures.row)
     );
+    let tabs_width = match beside {
+        Some(beside) if !measures.has_line_of_tabs => beside.tabs_width(lang),
+        _ => 0.0,
+    };
+    let free_width = size.0 / measures.scale - measures.name_width - tabs_width;
+    let last_marked = content.committed.max(content.declared);
+    let marked = &measures.columns[..columns_up_to(&measures.columns, last_marked)];
+    let has_high_marks = !measures.is_compact && total_width(marked) <= free_width;
+
     let class = classes!(
         "logs",
         content.is_of_run.then_some("of-run"),
+        (!has_high_marks).then_some("has-low-mark"),
         measures.is_compact.then_some("is-compact"),
         (measures.form == EntryForm::SmallLine).then_some("has-small-entries"),
         (measures.form == EntryForm::TwoLines).then_some("is-stacked"),
@@ -289,6 +307,7 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     let table = FoldedTable {
         content,
         cells,
+        has_high_marks,
         on_open: opened.setter(),
         texts: LogsTexts::new(lang),
         measures,
@@ -303,14 +322,17 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     html! {
         <div ref={root} class={root_class} tabindex="-1">
             if let Some(tabs) = tabs { <div class="beside-tabs" style={style.clone()}>{ tabs }</div> }
-            <table ref={element} {id} {class} style={style.clone()} onkeydown={move_focus_in_table}>
-                { table.widths() }
-                <thead>{ table.committed_mark() }{ table.headings() }</thead>
-                <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain([table.row(row)])) }</tbody>
-            </table>
-            if content.has_decisions {
-                <div class="under-logs" {style}>{ line }</div>
-            }
+            <div class="log-sheet" role={chosen_tab.map(|_| "tabpanel")} id={chosen_tab.map(|tab| format!("sheet-{tab}"))}
+                aria-labelledby={chosen_tab.map(|tab| format!("tab-{tab}"))}>
+                <table ref={element} {class} style={style.clone()} onkeydown={move_focus_in_table}>
+                    { table.widths() }
+                    <thead>{ table.committed_mark() }{ table.groups() }{ table.headings() }</thead>
+                    <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain([table.row(row)])) }</tbody>
+                </table>
+                if content.has_decisions {
+                    <div class="under-logs" {style}>{ line }</div>
+                }
+            </div>
             if has_foot { { table.foot(first_opened.is_some()) } }
         </div>
     }
@@ -340,6 +362,11 @@ fn total_width(columns: &[TableColumn]) -> f64 {
     columns.iter().map(|column| column.width).sum()
 }
 
+/// The number of columns that end at `index` or before it.
+fn columns_up_to(columns: &[TableColumn], index: u64) -> usize {
+    columns.partition_point(|column| *column.indices.end() <= index)
+}
+
 fn col(width: f64) -> Html {
     html! { <col style={format!("width: {}", length(width))} /> }
 }
@@ -359,6 +386,8 @@ struct FoldedTable<'a> {
     measures: TableLayout,
     /// Empty unless a column stands beside the logs.
     cells: BesideCells,
+    /// `false` if "committed" has no room in the line of the title. The indices are then underlined instead.
+    has_high_marks: bool,
     /// Takes the first index to open, or `None` to follow the ends of the logs again.
     on_open: UseStateSetter<Option<u64>>,
     texts: LogsTexts,
@@ -373,12 +402,6 @@ impl FoldedTable<'_> {
     fn notes(&self) -> impl Iterator<Item = &(Html, f64)> {
         let added = self.content.note_headings.iter();
         added.chain(&self.cells.headings)
-    }
-
-    /// The number of columns that end at `index` or before it.
-    fn columns_up_to(&self, index: u64) -> usize {
-        self.columns()
-            .partition_point(|column| *column.indices.end() <= index)
     }
 
     /// The indices as the user counts them, such as `4–52`.
@@ -427,23 +450,40 @@ impl FoldedTable<'_> {
 
     /// The line above the indices, with the table's name.
     fn committed_mark(&self) -> Html {
-        let committed = self.columns_up_to(self.content.committed);
-        let declared = self.columns_up_to(self.content.declared).max(committed);
-        let has_words = total_width(&self.columns()[..committed]) > COMMITTED_WIDTH;
+        let committed = columns_up_to(self.columns(), self.content.committed);
+        let declared = columns_up_to(self.columns(), self.content.declared).max(committed);
+        let letters = width_in_letters(self.texts.committed_columns());
+        let has_words =
+            total_width(&self.columns()[..committed]) > TICK_WIDTH + SMALL_LETTER * letters as f64;
         html! {
             if self.content.is_of_run && !self.measures.is_compact {
                 <tr class="log-marks">
                     <td class="log-corner">{ self.texts.title() }</td>
-                    if committed > 0 {
+                    if self.has_high_marks && committed > 0 {
                         <td key={committed} class="committed" colspan={committed.to_string()}>
                             <span>{ "✓ " }if has_words { { self.texts.committed_columns() } }</span>
                         </td>
                     }
-                    if declared > committed {
+                    if self.has_high_marks && declared > committed {
                         <td key={declared - committed} class="declared" colspan={(declared - committed).to_string()} title={self.texts.declared_means()}>
                             <span>{ self.texts.declared_columns() }</span>
                         </td>
                     }
+                </tr>
+            }
+        }
+    }
+
+    /// The names above the headings of the column beside the logs.
+    fn groups(&self) -> Html {
+        let groups = self.content.groups();
+        // The names and the remarks have a column each.
+        let before = self.columns().len() + self.content.note_headings.len() + 2;
+        html! {
+            if !groups.is_empty() && !self.cells.headings.is_empty() {
+                <tr class="log-groups">
+                    <td key={format!("{before} before")} colspan={before.to_string()} />
+                    <>{ for groups.iter().map(|(name, span)| html! { <th scope="col" colspan={span.to_string()}><span>{ name }</span></th> }) }</>
                 </tr>
             }
         }
@@ -526,7 +566,7 @@ impl FoldedTable<'_> {
 
     fn row(&self, row: &TableRow) -> Html {
         let (last, term) = row.terms.snapshot();
-        let covered = self.columns_up_to(last.0);
+        let covered = columns_up_to(self.columns(), last.0);
         let (words, in_full) =
             self.snapshot_words(row, last.0, total_width(&self.columns()[..covered]));
 
@@ -543,7 +583,7 @@ impl FoldedTable<'_> {
             <tr key={row.key} {class}>
                 <th scope="row" class="log-name">{ mark(0) }{ row.name.clone() }</th>
                 if covered > 0 {
-                    <td key={covered} class="snapshot roped" colspan={covered.to_string()} title={in_full}>
+                    <td key={covered} class="snapshot" colspan={covered.to_string()} title={in_full}>
                         { snapshot_mark(term, words) }
                         <span class="visually-hidden">{ self.texts.snapshot() }</span>
                     </td>
@@ -611,17 +651,16 @@ impl FoldedTable<'_> {
         let (first, last) = column.clone().into_inner();
 
         let is_next = row.next_index.is_some_and(|index| column.contains(&index));
-        let is_roped = row.terms.indices().contains(&first);
+        let has_entry = row.terms.indices().contains(&first);
         let counted = row.counted.filter(|&(index, _)| *column == (index..=index));
         let class = classes!(
-            is_roped.then_some("roped"),
             is_next.then_some("is-next"),
             counted.map(|_| "is-counted"),
             self.emphasis(column)
         );
 
         if first == last {
-            let key = if is_roped {
+            let key = if has_entry {
                 Key::from(first)
             } else {
                 position_key

@@ -31,7 +31,28 @@ catalogue! {
         key_filled: "knows it is committed";
         /// After an outlined entry.
         key_outlined: "only stores it";
-        key_term: "colour = term";
+        /// After the digit of an entry.
+        key_term: "term" as "key";
+        /// After "term", if the line has room.
+        key_colour: "(also the colour)";
+        /// After a hatched entry, and beside a log that has some. Keep it short.
+        only_in_memory: "only in memory";
+        /// Beside the log of a server that is down, and above the variables that survive a crash. Keep it short.
+        on_disk: "on disk";
+        /// Parts of a list after "on disk".
+        kept_snapshot: "the snapshot";
+        kept_log: "this log";
+        kept_term(term: Term): "term {term}";
+        kept_vote(candidate: &str): "vote for {candidate}";
+        /// Beside a server that is down. Keep it short.
+        empty_disk: "empty disk";
+        /// Above commitIndex. At most 10 letters.
+        in_memory: "in memory";
+        /// Above matchIndex and nextIndex, here and below. At most 20 letters.
+        in_memory_of(leader: &str): "in {leader}'s memory";
+        in_memory_of_leader: "in a leader's memory";
+        /// Under a value that is only in memory. At most 9 letters.
+        disk_has(value: &str): "disk: {value}";
         /// Above the columns of the entries that are committed.
         committed_columns: "committed" as "entries";
         /// Above the columns of the entries that are only declared committed.
@@ -50,7 +71,7 @@ catalogue! {
         confirmed(count: usize): "{count} confirmed";
         /// Beside the first entry of a run. Keep it short.
         no_op_is: "A new leader first appends a no-op: an entry without a command.";
-        copies_are: "The servers that store the leader's last entry. A dot is filled once the leader has that server's reply.";
+        copies_are: "The servers that store the leader's last entry.";
         doomed: "will be overwritten";
         /// For a narrow table.
         doomed_short: "will be lost";
@@ -61,6 +82,9 @@ catalogue! {
         beside: "Beside the logs";
         stores: "Stores" as "noun";
         store_is: "The keys and values that the server has made of its applied entries";
+        stores_are_empty: "The stores are empty.";
+        /// In the place of the store of a server that is down. Keep it short.
+        store_is_lost: "lost with the memory";
         store_is_volatile: "The store is volatile. The server rebuilds it after a restart.";
         open_stores: "Show all keys and values";
         store_differs: "Differs from the store that has applied the most entries";
@@ -80,13 +104,13 @@ catalogue! {
         configuration: "config";
         snapshot: "snapshot";
         entry_of(index: u64, term: u64, command: &str): "index {index}, term {term}, {command}";
-        not_durable: "not yet on disk";
         committed: "known to be committed";
         applied: "applied";
         suspect: "involved in the reported problem";
         retry: "a retry, which takes effect only once";
         stranded: "leader that cannot commit";
         differs: "differs";
+        follows_conflict: "follows a conflicting entry";
         go_to: "Go to index";
         /// `indices` is a range such as "4–52", here and below.
         unfold(indices: &str): "Unfold the entries {indices}";

@@ -8,8 +8,12 @@ use super::texts::OperationsTexts;
 
 catalogue! {
     pub(crate) ClientTexts {
-        /// Under a client: the server that it takes for the leader, or "?". Keep it short.
-        believes(server: &str): "leader: {server}";
+        /// On a client in the picture, here and below. At most 17 letters.
+        label(letter: &str): "client {letter}";
+        proxy_label(letter: &str): "client {letter} (proxy)";
+        /// Under a client, here and below. At most 17 letters.
+        believes(server: &str): "thinks {server} leads";
+        knows_no_leader: "knows no leader";
         /// In the same place, while the client knows no leader: the server that has its request. Keep it short.
         asks(server: &str): "asks {server}";
         /// Between the buttons "Write" and "Read", and the letters of the clients. Keep it short.
@@ -18,6 +22,8 @@ catalogue! {
         use_client: "Use a client here";
         lose_reply: "Lose the next reply";
         will_lose_reply: "The next reply will be lost";
+        /// After the letter of a client, in the line of the requests. Keep it short.
+        no_request: "no request yet";
         no_requests: "It has sent no request yet.";
         settings: "Settings of the clients…";
         library: "In a real system, a client's library or a proxy finds the leader and retries.";

@@ -1,10 +1,12 @@
-//! One line with the latest request of each client, and what that client knows. A count unfolds the others.
+//! The latest request of each client, and other open ones, as their clients know them. A count unfolds the others.
+
+use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{
-    CommandWords, RequestView, WHOLE_LETTERS, featured_requests, shortened,
+    ClientView, CommandWords, RequestSlot, RequestView, WHOLE_LETTERS, request_slots, shortened,
 };
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::facts::MissingResult;
@@ -14,9 +16,12 @@ use flotilla_simulator::sim::{OperationFailure, Outcome, RequestState, SearchSta
 use flotilla_text::i18n::{Lang, labelled};
 use yew::prelude::*;
 
+use super::client_texts::ClientTexts;
 use super::texts::OperationsTexts;
 use crate::ui::widgets::checkbox::checkbox;
-use crate::ui::widgets::hooks::{CLUSTER, use_act, use_is_twin, use_kept_focus, use_size};
+use crate::ui::widgets::hooks::{
+    CLUSTER, use_act, use_is_twin, use_kept_focus, use_media, use_size,
+};
 use crate::ui::widgets::popover::{Dropdown, close_around};
 use crate::ui::widgets::text::{cut, use_lang};
 
@@ -24,12 +29,21 @@ use crate::ui::widgets::text::{cut, use_lang};
 const LETTERS_MAX: usize = 24;
 /// In a line with fewer pixels, the switch for retries unfolds with the other requests.
 const WIDTH_FOR_SWITCH: f64 = 600.0;
+/// The least width of a request in the line, and the width of the count at its end.
+const SLOT_WIDTH: f64 = 250.0;
+const FOLD_WIDTH: f64 = 62.0;
 /// A narrower line has room for the requests of only two clients.
 const WIDTH_FOR_THREE: f64 = 640.0;
+/// In such a window, the requests form a list of so many lines. `clients.css` has the same number.
+const TALL_WINDOW: &str = "(min-height: 860px) and (orientation: landscape)";
+const LIST_LINES: usize = 4;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct RequestsProps {
     pub(crate) requests: ByAddress<[RequestView]>,
+    pub(crate) clients: Rc<[ClientView]>,
+    /// `true` if a tall window has room for a list.
+    pub(crate) may_list: bool,
     /// The server to which a retry would go.
     pub(crate) leader: Option<NodeId>,
     pub(crate) may_retry: bool,
@@ -51,18 +65,22 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
     let root = use_node_ref();
     let width = use_size(&root).map_or(0.0, |(width, _)| width);
 
-    let shown = featured_requests(
-        &props.requests,
-        if width >= WIDTH_FOR_THREE { 3 } else { 2 },
-    );
-    let mut folded = props.requests.to_vec();
-    folded.retain(|request| !shown.contains(&request));
-
     // The clients need the whole line, and their cards have the switch.
     let has_clients = props
         .requests
         .iter()
         .any(|request| request.sender.letter().is_some());
+    let is_list = use_media(TALL_WINDOW) && props.may_list && has_clients;
+    let room = if is_list {
+        LIST_LINES
+    } else {
+        slots_in_line(width, props.clients.len())
+    };
+
+    let slots = request_slots(&props.requests, &props.clients, room);
+    let mut folded = props.requests.to_vec();
+    folded.retain(|request| !slots.contains(&RequestSlot::Taken(request)));
+
     let is_wide = width >= WIDTH_FOR_SWITCH && !has_clients;
     let is_stuck = props.requests.iter().any(|request| request.is_stuck);
     let on_switch = on_act.reform(|is_on| Act::Do(Verb::AutoRetry(is_on)));
@@ -84,14 +102,22 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
         lang: texts.lang(),
     };
     html! {
-        <section ref={root} class={classes!("requests", has_clients.then_some("of-clients"))} {role} aria-label={texts.requests()}>
+        <section ref={root} class={classes!("requests", has_clients.then_some("of-clients"), is_list.then_some("is-list"))}
+            style={format!("--slots: {room}")} {role} aria-label={texts.requests()}>
             <ol ref={list} class="request-list" tabindex="-1">
-                <>{ for shown.iter().map(|request| chips.chip(request)) }</>
+                <>{ for slots.iter().map(|&slot| chips.slot(slot)) }</>
                 if !folded.is_empty() || folded_switch.is_some() { { fold(folded, summary, folded_switch, is_wide, is_twin, chips.clone()) } }
             </ol>
             { switch }
         </section>
     }
+}
+
+/// Each client gets a place even where that cuts a long status.
+fn slots_in_line(width: f64, clients: usize) -> usize {
+    let clients_max = if width >= WIDTH_FOR_THREE { 3 } else { 2 };
+    let fitting = ((width - FOLD_WIDTH) / SLOT_WIDTH) as usize;
+    fitting.max(clients.clamp(1, clients_max))
 }
 
 /// The class and the status of the chip that holds these requests.
@@ -176,6 +202,18 @@ impl RequestChips {
             <ol class="request-list" onclick={|event: MouseEvent| close_around(&event)}>
                 { for requests.iter().map(|request| self.chip(request)) }
             </ol>
+        }
+    }
+
+    fn slot(&self, slot: RequestSlot<'_>) -> Html {
+        match slot {
+            RequestSlot::Taken(request) => self.chip(request),
+            RequestSlot::Reserved(letter) => html! {
+                <li key={letter.to_string()} class="is-reserved">
+                    <span class="client-letter">{ letter.to_string() }</span>
+                    <small>{ ClientTexts::new(self.lang).no_request() }</small>
+                </li>
+            },
         }
     }
 

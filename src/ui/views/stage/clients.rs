@@ -1,11 +1,11 @@
-//! Draws the lab's clients: each as a laptop with its letter and its belief, and a line to the server that it waits for.
+//! Draws the lab's clients: each as a laptop with its name and its belief, and a line to the server that it waits for.
 
 use flotilla_app::session::view::{
     ClientReply, ClientView, FlightContent, FlightView, RequestSender, RequestView,
 };
 use flotilla_raft::NodeId;
 use flotilla_simulator::sim::{LegEnd, RequestState};
-use flotilla_text::i18n::width_in_letters;
+use flotilla_text::i18n::{Lang, width_in_letters};
 
 use super::frame::Frame;
 use super::layout::Curve;
@@ -19,7 +19,7 @@ use crate::ui::widgets::point::Point;
 impl Frame<'_> {
     pub fn placed_clients(&self, brush: Brush) {
         for (client, stand) in self.scene.placed_clients().iter().zip(&self.layout.stands) {
-            lettered_laptop(brush, client, stand);
+            named_laptop(brush, client, stand, self.lang);
             self.belief(brush, client, stand);
         }
     }
@@ -31,7 +31,7 @@ impl Frame<'_> {
         let (long, short) = match (client.leader(), client.asks) {
             (Some(leader), _) => (texts.believes(&leader.to_string()), leader.to_string()),
             (None, Some(asked)) => (texts.asks(&asked.to_string()), format!("{asked}?")),
-            (None, None) => (texts.believes("?"), "?".to_owned()),
+            (None, None) => (texts.knows_no_leader().to_owned(), "?".to_owned()),
         };
         let font = Font::Plain(sizes.text);
         if stand.is_narrow {
@@ -165,17 +165,21 @@ impl Frame<'_> {
     }
 }
 
-/// The body of every sender. It is 2.6 `unit`s wide.
-pub(super) fn laptop(pen: &Pen, screen: Point, unit: f64, fill: &str, outline: &str) {
-    pen.rounded(screen, (2.1 * unit, 1.5 * unit), 0.25 * unit)
+/// The width of a screen that has room for one letter, in `unit`s.
+pub(super) const SCREEN: f64 = 2.1;
+
+/// The body of every sender. Its screen is `width` `unit`s wide, and its base half a `unit` wider.
+pub(super) fn laptop(pen: &Pen, screen: Point, width: f64, unit: f64, fill: &str, outline: &str) {
+    pen.rounded(screen, (width * unit, 1.5 * unit), 0.25 * unit)
         .fill(fill)
         .stroke(outline, 1.5);
-    pen.shape(screen, unit, [(-1.3, 1.0), (1.3, 1.0)])
+    let half = width / 2.0 + 0.25;
+    pen.shape(screen, unit, [(-half, 1.0), (half, 1.0)])
         .stroke(outline, 2.0);
 }
 
 /// The form's client is filled, as its button is.
-fn lettered_laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand) {
+fn named_laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand, lang: Lang) {
     let theme = pen.theme;
     let text = sizes.text;
     let screen = stand.middle.moved(0.0, -0.8 * text);
@@ -185,10 +189,21 @@ fn lettered_laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Sta
         (&theme.panel, &theme.ink)
     };
 
-    laptop(pen, screen, text, fill, &theme.ink);
-    pen.write(&client.letter.to_string(), screen, Font::Bold(text), ink);
+    let texts = ClientTexts::new(lang);
+    let letter = client.letter.to_string();
+    let name = if stand.is_narrow {
+        letter
+    } else if client.is_proxy {
+        texts.proxy_label(&letter)
+    } else {
+        texts.label(&letter)
+    };
+    let width = SCREEN.max(0.5 * width_in_letters(&name) as f64 + 0.7);
+
+    laptop(pen, screen, width, text, fill, &theme.ink);
+    pen.write(&name, screen, Font::Bold(text), ink);
     if client.loses_reply {
-        let corner = screen.moved(1.05 * text, -0.6 * text);
+        let corner = screen.moved(width / 2.0 * text, -0.6 * text);
         pen.circle(corner, 0.5 * text).fill(&theme.bad);
         Brush { pen, sizes }.cross(corner, 0.6 * text, &theme.panel);
     }

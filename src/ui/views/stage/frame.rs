@@ -26,6 +26,8 @@ pub(super) struct Attention {
     pub selected: Option<Selection>,
     /// A server that is down says that a press restarts it.
     pub offers_restart: bool,
+    /// A chevron says that each label opens a menu.
+    pub has_menus: bool,
     pub hovered: Option<NodeId>,
     pub hovered_link: Option<(NodeId, NodeId)>,
     /// The groups of a partition while the reader chooses them; some may be empty.
@@ -76,8 +78,6 @@ impl Frame<'_> {
             brush,
             server,
             centre,
-            label: self.layout.label(centre),
-            bottom: self.layout.size.1,
             now: scene.now,
             motions: self.motions,
             hidden: scene.hidden,
@@ -103,7 +103,6 @@ impl Frame<'_> {
 
     /// Draws all servers layer by layer, so that no disc covers a neighbour's label.
     fn draw_servers(&self, brush: Brush, servers: &[ServerBrush]) {
-        let scene = self.scene;
         let attention = self.attention;
         let theme = brush.pen.theme;
 
@@ -124,11 +123,7 @@ impl Frame<'_> {
         };
         each(&|server| server.disc());
         each(&|server| server.name());
-        each(&|server| {
-            let draft = attention.draft.as_ref();
-            let group = draft.map(|groups| side_number(server.id().index(), groups));
-            server.label(scene, group, attention.offers_restart && draft.is_none());
-        });
+        each(&|server| self.write_label(brush, self.layout.position_of(server.id())));
         each(&|server| server.insignia(servers.len()));
     }
 

@@ -171,7 +171,7 @@ impl Gestures {
         if let Some((id, _)) = server_in(event, "data-menu") {
             return self.on_press.emit(Press::Menu(id, self.point(event)));
         }
-        if let Some((id, _)) = server_of(event) {
+        if let Some((id, _)) = server_of(event).or_else(|| server_in(event, "data-restart")) {
             self.held.borrow_mut().clicked = Some(self.point(event));
             self.player.borrow_mut().mouse = None;
             wake();
@@ -194,7 +194,7 @@ impl Gestures {
 
         self.on_press.emit(match target {
             Some(HitTarget::Server(id)) => Press::Server(id),
-            Some(HitTarget::Label(id)) => Press::Label(id),
+            Some(HitTarget::Label(id)) => Press::Label(id, at),
             Some(HitTarget::Flight(flight, at)) => Press::Flight(flight.selection(), at),
             Some(HitTarget::Link(one, other)) => Press::Link(one, other, at),
             Some(HitTarget::Sign(_)) | None => Press::Ground,

@@ -297,7 +297,7 @@ impl Brush<'_> {
                 self.bundle(at.moved(size.0 / 2.0, 0.0), chips, count);
             }
             FlightContent::Appended { is_news: false, .. } => {
-                self.hollow_token(Token::Copy, at, 3.5 * unit, term);
+                _ = pen.circle(at, 3.5 * unit).fill(self.colour(term));
             }
             FlightContent::Appended { result, .. } => {
                 stored(matches!(result, AppendResult::Matched { .. }));

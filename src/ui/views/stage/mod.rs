@@ -15,6 +15,7 @@ mod frame;
 mod gestures;
 mod harm;
 mod headline;
+mod label;
 mod layout;
 mod marks;
 mod message_buttons;
@@ -50,7 +51,7 @@ use gestures::{Gestures, HeldPointer, server_of};
 pub(crate) use harm::harm_picture;
 pub(crate) use headline::{entry_chip, headline};
 use marks::Brush;
-use player::{MENU_BUTTON, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip};
+use player::{MENU_BUTTON, MenuOpener, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip};
 use river::Mouth;
 pub(crate) use signs::legend;
 pub(crate) use sizes::Sizes;
@@ -89,7 +90,7 @@ pub(crate) enum Press {
     /// The lab's client beside this server.
     Client(NodeId),
     /// The words beside a server.
-    Label(NodeId),
+    Label(NodeId, Point),
     /// A message, or an operation on its way.
     Flight(Selection, Point),
     Link(NodeId, NodeId, Point),
@@ -105,7 +106,7 @@ pub(crate) struct StageCanvasProps {
     pub answers: NodeSet,
     /// The groups of a partition while the reader chooses them. Servers can then be dragged.
     pub draft: Option<Vec<NodeSet>>,
-    /// Each server gets a button that opens its menu.
+    /// Each server's label opens its menu.
     pub has_menus: bool,
     /// Renders the card of the client beside a server. Without it, the clients take no presses.
     #[prop_or_default]
@@ -131,6 +132,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
         reduced_motion,
         attention: Attention {
             selected: props.selected,
+            has_menus: props.has_menus && props.draft.is_none(),
             draft: props.draft.clone(),
             ..Attention::default()
         },
@@ -267,15 +269,43 @@ fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: 
         <button type="button" {class} data-node={node.id.number().to_string()} tabindex={if is_stop { "0" } else { "-1" }}
             aria-label={name} aria-description={description}
             style={place(button.centre, 2.0 * button.radius, 2.0 * button.radius)} />
-        // The keyboard opens the menu from the server's own button.
-        if let Some(middle) = button.menu && props.has_menus && props.draft.is_none() {
-            <button type="button" class="stage-more" data-menu={node.id.number().to_string()} tabindex="-1" aria-haspopup="menu"
-                aria-label={texts.menu(&button.name)} style={place(middle, MENU_BUTTON, MENU_BUTTON)}>{ icon(icon::MORE) }</button>
+        { for button.menu.map(|opener| menu_opener(opener, button, props, texts)) }
+        if let Some((middle, width, height)) = button.restart {
+            <span class="stage-restart" data-restart={node.id.number().to_string()} style={place(middle, width, height)} />
         }
         if props.draft.is_none() { { for quick_button(button, props, lang) } }
-        // A mouse that rests on the label gets the meaning of the role.
-        <span class="stage-label" data-term={glossary_term(node.role)} style={place(button.label.0, button.label.1, button.label.2)} />
         </>
+    }
+}
+
+/// The keyboard opens the menu from the server's own button. A mouse that rests on a label gets the meaning of the role.
+fn menu_opener(
+    opener: MenuOpener,
+    server: &ServerButton,
+    props: &StageCanvasProps,
+    texts: SceneTexts,
+) -> Html {
+    let (class, style, term, chevron) = match opener {
+        MenuOpener::Label((middle, width, height)) => (
+            "stage-label",
+            place(middle, width, height),
+            glossary_term(server.node.role),
+            None,
+        ),
+        MenuOpener::Chevron(middle) => (
+            "stage-more",
+            place(middle, MENU_BUTTON, MENU_BUTTON),
+            None,
+            Some(icon(icon::DOWN)),
+        ),
+    };
+    html! {
+        if props.has_menus && props.draft.is_none() {
+            <button type="button" {class} {style} data-menu={server.node.id.number().to_string()} data-term={term} tabindex="-1"
+                aria-haspopup="menu" aria-label={texts.menu(&server.name)}>{ chevron }</button>
+        } else if term.is_some() {
+            <span {class} {style} data-term={term} />
+        }
     }
 }
 

@@ -147,6 +147,14 @@ impl Motions {
         }
     }
 
+    /// A winner looks like a candidate until its last vote has landed.
+    pub fn role(&self, server: &SceneServer) -> RoleView {
+        match self.get(Mover::Role(server.node.id)) {
+            Some((&MotionOrigin::Role(before, _), 0.0)) => before,
+            _ => server.node.role,
+        }
+    }
+
     /// Returns the layout with the servers on their way to their seats, while they glide.
     pub fn gliding(&self, goal: &Layout) -> Option<Layout> {
         let (MotionOrigin::Layout(from), progress) = self.get(Mover::Seats)? else {

@@ -10,6 +10,7 @@ use flotilla_text::i18n::{Lang, labelled};
 use web_sys::HtmlCanvasElement;
 
 use super::frame::{Attention, Frame};
+use super::label::LabelBox;
 use super::layout::{FEW_SERVERS, Layout};
 use super::message_buttons::MessageButton;
 use super::motion::Motions;
@@ -24,7 +25,7 @@ use crate::ui::widgets::theme::Theme;
 /// The distance in pixels at which a mouse still hits a message.
 pub(super) const MOUSE_REACH: f64 = 14.0;
 
-/// The width and height of the button that opens a server's menu, in pixels.
+/// The width and height of the button that opens the menu of a server without a label, in pixels.
 pub(super) const MENU_BUTTON: f64 = 24.0;
 /// The width that *Time out* or *Write* needs under a server.
 const QUICK_BUTTON: f64 = 84.0;
@@ -71,12 +72,19 @@ pub(super) struct ServerButton {
     pub radius: f64,
     pub offers_timeout: bool,
     pub offers_write: bool,
-    /// The middle, width and height of its label.
-    pub label: (Point, f64, f64),
-    /// The middle of the button that opens its menu. A crowded stage has no room for it.
-    pub menu: Option<Point>,
+    /// `None` on a crowded stage.
+    pub menu: Option<MenuOpener>,
+    /// The words that restart it.
+    pub restart: Option<LabelBox>,
     /// Empty while time runs: a screen reader would repeat it at every change.
     pub details: String,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum MenuOpener {
+    Label(LabelBox),
+    /// The middle of a button that stands in for a label without room.
+    Chevron(Point),
 }
 
 /// Points are in pixels of the page, from the stage's corner.
@@ -208,7 +216,7 @@ impl StagePlayer {
             .as_ref()
             .and_then(|target| self.tip(target, shown, &frame));
         Some(Overlay {
-            buttons: shown.buttons(),
+            buttons: shown.buttons(&attention),
             messages: frame.message_buttons(),
             client: scene
                 .client
@@ -277,13 +285,13 @@ impl StagePlayer {
 impl Layout {
     /// The middle of the button for a server's menu, in pixels of the page. `has_quick`: a button stands below the disc.
     pub fn menu_button(&self, seat: Point, radius: f64, has_quick: bool) -> Point {
-        // It stands above the label. At the top of the ring, the label is higher and the other side is free.
+        // It stands outside the ring. At the top, it takes the left side.
         let side = if (seat.x - self.centre.x).abs() < 1.0 {
             -1.0
         } else {
             self.side(seat)
         };
-        // In the lower half it stands below the label, away from the neighbour.
+        // In the lower half it stands below the disc, away from the neighbour.
         let down = if seat.y > self.centre.y + 1.0 {
             1.0
         } else {
@@ -393,11 +401,16 @@ impl Shown {
         }))
     }
 
-    fn buttons(&self) -> Vec<ServerButton> {
+    fn buttons(&self, attention: &Attention) -> Vec<ServerButton> {
         let layout = &self.layout;
         let texts = SceneTexts::new(self.setting.lang);
         let at_rest = Motions::default();
+        let frame = self.frame(layout, &at_rest, attention);
         let is_playing = self.setting.session.is_playing();
+        let scale = layout.scale;
+        let scaled = |(middle, width, height): LabelBox| {
+            (middle.times(scale), width * scale, height * scale)
+        };
 
         let buttons = self
             .scene
@@ -407,8 +420,15 @@ impl Shown {
             .map(|(server, &seat)| {
                 let centre = seat.times(layout.scale);
                 let radius = layout.sizes.radius(at_rest.size(server)) * layout.scale;
-                let (width, height) = layout.sizes.label();
                 let has_quick = server.offers_timeout || server.offers_write;
+                let (menu, restart) = if layout.sizes.has_labels {
+                    let (menu, restart) = frame.label(layout.position_of(server.node.id)).boxes();
+                    (Some(MenuOpener::Label(scaled(menu))), restart.map(scaled))
+                } else {
+                    let middle = layout.menu_button(seat, radius / scale, has_quick);
+                    let has_room = layout.seats.len() <= FEW_SERVERS;
+                    (has_room.then_some(MenuOpener::Chevron(middle)), None)
+                };
                 ServerButton {
                     node: server.node.clone(),
                     offers_timeout: server.offers_timeout,
@@ -416,13 +436,8 @@ impl Shown {
                     name: server.name.clone(),
                     centre,
                     radius,
-                    label: (
-                        layout.label(seat).times(layout.scale),
-                        width * layout.scale,
-                        height * layout.scale,
-                    ),
-                    menu: (layout.seats.len() <= FEW_SERVERS)
-                        .then(|| layout.menu_button(seat, radius / layout.scale, has_quick)),
+                    menu,
+                    restart,
                     details: if is_playing {
                         String::new()
                     } else {

@@ -324,7 +324,6 @@ impl<'a> Rafts<'a> {
             pen,
             sizes: self.sizes,
         };
-        let theme = pen.theme;
 
         if self.has_text() {
             self.name(pen, server, y);
@@ -336,14 +335,6 @@ impl<'a> Rafts<'a> {
                 scale,
                 server.is_stranded,
             );
-        }
-
-        if server.last_index > 0 {
-            let length = self.width_up_to(server.last_index) + 0.2 * self.row;
-            for down in [-0.2, 0.13] {
-                let start = Point::new(self.left - 0.1 * self.row, y + down * self.row);
-                pen.block(start, (length, 0.07 * self.row), &theme.rope);
-            }
         }
 
         let covered = server
@@ -392,7 +383,7 @@ impl<'a> Rafts<'a> {
             sizes: self.sizes_within(column.width),
         };
         let term = match ends.map(|index| server.chips.iter().find(|chip| chip.index == index)) {
-            [Some(chip), _] if !column.is_fold() => return brush.chip(at, chip),
+            [Some(chip), _] if !column.is_fold() => return entry(brush, chip, at),
             [Some(first), Some(last)] if first.term == last.term => first.term,
             _ => Term::ZERO,
         };
@@ -414,6 +405,25 @@ impl<'a> Rafts<'a> {
                 &pen.theme.ink
             };
             pen.write("…", at, Font::Bold(12.0), ink);
+        }
+    }
+}
+
+/// As in the table, three dots stand for a command that has no room.
+fn entry(brush: Brush, chip: &Chip, at: Point) {
+    let Brush { pen, sizes } = brush;
+    brush.chip(at, chip);
+
+    let has_command = chip.label.letters() > 0 && !chip.opens_term;
+    if has_command && chip.digits() > 0 && sizes.has_commands() && !sizes.shows_command(chip) {
+        let ink = if chip.is_committed {
+            ON_TERM
+        } else {
+            &pen.theme.ink
+        };
+        for right in [-4.0, 0.0, 4.0] {
+            pen.circle(at.moved(right, 0.36 * sizes.chip.1), 1.0)
+                .fill(ink);
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Draws the run as a ribbon: a lane for each server in the colour of its term, solid while it leads,
-//! and empty while it is down. Marks stand above the lanes, and the names of episodes below them.
+//! and empty while it is down. The names of episodes stand below the lanes.
 
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::Label;
 use flotilla_raft::{NodeId, Term, Time};
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::sim::kv::Operation;
-use flotilla_text::i18n::Lang;
+use flotilla_text::i18n::{Lang, say};
 use flotilla_timeline::{Branch, LaneChange, LaneState, MarkKind, Timeline};
 
 use super::texts::SceneTexts;
@@ -18,10 +18,8 @@ use crate::ui::widgets::theme::ON_TERM;
 pub(super) const NAMES: f64 = 26.0;
 /// The height of the row of episodes.
 pub(super) const EPISODES: f64 = 15.0;
-/// The height of the row of marks, and the least distance between two marks.
-const MARKS: f64 = 7.0;
-/// The least distance between two names of servers above each other.
-const NAME_HEIGHT: f64 = 11.0;
+/// A lane needs this height for its name. If the lanes lack it, one lane shows all leaders.
+const NAME_HEIGHT: f64 = 10.0;
 /// The letters of a name that fit in its column.
 const NAME_LETTERS: usize = 3;
 /// A narrower band has no room for a digit.
@@ -68,12 +66,13 @@ impl RibbonPicture {
         let has_episodes = self.size.1 >= LOW;
         let bottom = self.size.1 - if has_episodes { EPISODES } else { 0.0 };
 
-        if self.size.0 < NARROW {
+        let count = branch.nodes().len() as f64;
+        if self.size.0 < NARROW || bottom < NAME_HEIGHT * count {
             self.leaders(pen, branch, bottom);
         } else {
             self.lanes(pen, timeline, bottom);
         }
-        self.marks(pen, branch, bottom);
+        self.violations(pen, branch, bottom);
         if branch.parent().is_some() {
             pen.block(
                 Point::new(self.x(branch.begin().at), 0.0),
@@ -134,9 +133,10 @@ impl RibbonPicture {
         leaders.sort_by_key(|(lane, _)| lane.term);
 
         let top = (bottom - HEIGHT) / 2.0;
+        let left = self.x(Time::ZERO);
         pen.block(
-            Point::new(0.0, top),
-            (self.size.0, HEIGHT),
+            Point::new(left, top),
+            (self.size.0 - left, HEIGHT),
             &pen.theme.hairline,
         );
         for (position, &(lane, until)) in leaders.iter().enumerate() {
@@ -145,7 +145,14 @@ impl RibbonPicture {
             pen.block(Point::new(from, top), size, pen.theme.term(lane.term));
 
             let covered = leaders.get(position + 1).map_or(until, |(next, _)| next.at);
-            self.term_of_leader(pen, lane, until.min(covered), bottom / 2.0);
+            let name = self.names.of(lane.node);
+            let leads = say!(self.lang, "{name} leads", name);
+            let texts = [
+                format!("{leads} · {}", self.term(lane)),
+                leads,
+                self.names.of(lane.node),
+            ];
+            self.write_on_band(pen, lane, until.min(covered), bottom / 2.0, &texts);
         }
     }
 
@@ -153,22 +160,16 @@ impl RibbonPicture {
         let branch = timeline.branch();
         let theme = pen.theme;
         let count = branch.nodes().len().max(1);
-        let pitch = ((bottom - MARKS) / count as f64).min(16.0);
-        let height = if pitch >= 5.0 {
-            pitch.floor() - 1.0
-        } else {
-            pitch
-        };
+        let pitch = (bottom / count as f64).min(16.0);
+        let height = pitch.floor() - 1.0;
         let nodes = Vec::from_iter(branch.nodes().iter());
         let top = |node: NodeId| {
             bottom - (count - nodes.partition_point(|&other| other < node)) as f64 * pitch
         };
 
-        // Low lanes share a name.
-        let step = (NAME_HEIGHT / pitch).ceil().max(1.0) as usize;
         let name = |node| self.names.of(node);
         let names = lane_names(branch.nodes().iter().map(name).collect(), NAME_LETTERS);
-        for (node, name) in branch.nodes().iter().zip(names).step_by(step) {
+        for (node, name) in branch.nodes().iter().zip(names) {
             let y = (top(node) + height / 2.0).min(self.size.1 - 4.0);
             let at = Point::new(NAMES / 2.0 - 2.0, y);
             pen.write(&name, at, Font::Plain(12.0), &theme.muted);
@@ -177,27 +178,24 @@ impl RibbonPicture {
         let stretch = |lane: &LaneChange, until: Time| {
             let from = self.x(lane.at);
             let to = self.x(until);
-            let y = top(lane.node);
-            let (colour, part) = match lane.state {
+            let colour = match lane.state {
                 _ if from >= to => return,
                 LaneState::Down => return,
-                LaneState::Paused => (&*theme.muted, 0.25),
-                _ if lane.term == Term::ZERO => (&*theme.hairline, 1.0),
-                LaneState::Follows => (theme.tint(lane.term), 1.0),
-                LaneState::Campaigns => (theme.term(lane.term), 0.4),
-                LaneState::Leads => (theme.term(lane.term), 1.0),
+                LaneState::Paused => &theme.hairline,
+                _ if lane.term == Term::ZERO => &theme.hairline,
+                LaneState::Follows | LaneState::Campaigns => theme.tint(lane.term),
+                LaneState::Leads => theme.term(lane.term),
             };
-            let y = if pitch >= 5.0 { y.round() } else { y };
-            pen.block(
-                Point::new(from, y + height * (1.0 - part) / 2.0),
-                (to - from, height * part),
-                colour,
-            );
+            let corner = Point::new(from, top(lane.node).round());
+            pen.block(corner, (to - from, height), colour);
         };
 
         for_each_stretch(branch, stretch);
         for_each_stretch(branch, |lane, until| {
-            self.term_of_leader(pen, lane, until, top(lane.node) + height / 2.0);
+            if lane.state == LaneState::Leads {
+                let texts = [self.term(lane), lane.term.to_string()];
+                self.write_on_band(pen, lane, until, top(lane.node) + height / 2.0, &texts);
+            }
         });
 
         pen.block(
@@ -207,66 +205,40 @@ impl RibbonPicture {
         );
     }
 
-    /// Writes the term on a leader's band, if that has room, so that terms do not differ only by colour.
-    fn term_of_leader(&self, pen: &Pen, lane: &LaneChange, until: Time, y: f64) {
+    fn term(&self, lane: &LaneChange) -> String {
+        SceneTexts::new(self.lang).term(lane.term)
+    }
+
+    /// Writes the first text that fits on a leader's band, so that terms do not differ only by colour.
+    fn write_on_band(&self, pen: &Pen, lane: &LaneChange, until: Time, y: f64, texts: &[String]) {
         let from = self.x(lane.at);
         let room = self.x(until) - from;
         let is_hidden = self.hidden.has(PicturePart::Terms);
-        if is_hidden || lane.state != LaneState::Leads || room < TERM_WIDTH_MIN {
+        if is_hidden || room < TERM_WIDTH_MIN {
             return;
         }
 
         let font = Font::Bold(12.0);
-        let texts = SceneTexts::new(self.lang);
-        for text in [texts.term(lane.term), lane.term.to_string()] {
-            let width = pen.measure(&text, font) + 6.0;
+        for text in texts {
+            let width = pen.measure(text, font) + 6.0;
             if width <= room {
                 let middle = Point::new(from + width / 2.0, y.min(self.size.1 - 6.0));
                 pen.rounded(middle, (width, 12.0), 3.0)
                     .fill(pen.theme.term(lane.term));
-                pen.write(&text, middle, font, ON_TERM);
+                pen.write(text, middle, font, ON_TERM);
                 return;
             }
         }
     }
 
-    /// The lanes show elections by themselves. A wedge marks what happens to the cluster from outside.
-    fn marks(&self, pen: &Pen, branch: &Branch, bottom: f64) {
-        for x in self.wedge_places(branch, &[MarkKind::Node, MarkKind::Network]) {
-            self.wedge(pen, x, &pen.theme.muted);
-        }
-        for x in self.wedge_places(branch, &[MarkKind::Act]) {
-            self.wedge(pen, x, &pen.theme.accent);
-        }
-        for x in self.wedge_places(branch, &[MarkKind::Violation]) {
-            self.wedge(pen, x, &pen.theme.bad);
+    fn violations(&self, pen: &Pen, branch: &Branch, bottom: f64) {
+        let marks = branch.marks().iter();
+        let violations = marks.filter(|mark| mark.kind == MarkKind::Violation);
+        let mut places = Vec::from_iter(violations.map(|mark| self.x(mark.at)));
+        places.dedup();
+        for x in places {
             pen.block(Point::new(x - 1.0, 0.0), (2.0, bottom), &pen.theme.bad);
         }
-    }
-
-    /// Leaves out a mark that would touch the one before it.
-    fn wedge_places(&self, branch: &Branch, kinds: &[MarkKind]) -> Vec<f64> {
-        let mut places = Vec::new();
-        let mut free = 0.0;
-        for mark in branch
-            .marks()
-            .iter()
-            .filter(|mark| kinds.contains(&mark.kind))
-        {
-            let x = self.x(mark.at);
-            if x >= free {
-                places.push(x);
-                free = x + MARKS;
-            }
-        }
-        places
-    }
-
-    fn wedge(&self, pen: &Pen, x: f64, colour: &str) {
-        let at = Point::new(x.min(self.size.0 - 4.0), 0.0);
-        pen.shape(at, 1.0, [(-3.5, 0.5), (3.5, 0.5), (0.0, 6.5)])
-            .close()
-            .fill(colour);
     }
 }
 

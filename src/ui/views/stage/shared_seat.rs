@@ -3,7 +3,7 @@
 use flotilla_app::session::view::SceneClient;
 use flotilla_simulator::sim::Outcome;
 
-use super::clients::laptop;
+use super::clients::{SCREEN, laptop};
 use super::frame::Frame;
 use super::marks::Brush;
 use super::sizes::ClientLook;
@@ -128,6 +128,7 @@ impl Frame<'_> {
         laptop(
             pen,
             screen,
+            SCREEN,
             unit,
             &theme.panel,
             verdict.unwrap_or(&theme.ink),

@@ -188,8 +188,6 @@ fn sample_disc(pen: &Pen, at: Point, role: RoleView, term: Term) {
         brush,
         server,
         centre: at,
-        label: at,
-        bottom: f64::MAX,
         now: 3.0,
         motions,
         hidden: PictureParts::default(),

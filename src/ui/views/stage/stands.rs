@@ -33,7 +33,7 @@ pub(super) struct Stand {
 
 impl Stand {
     fn new(beside: NodeId, middle: Point, is_narrow: bool, sizes: Sizes) -> Self {
-        let letters = if is_narrow { 2.8 } else { 5.4 };
+        let letters = if is_narrow { 2.8 } else { 8.8 };
         Self {
             beside,
             middle,
@@ -147,7 +147,7 @@ impl Layout {
                 let middle = self.label(seat).moved(0.0, 0.6 * sizes.text);
                 covered += stand.overlap(middle, (sizes.label().0, 5.0 * sizes.text));
             }
-            if self.size.0 >= PHONE_WIDTH {
+            if !sizes.has_labels && self.size.0 >= PHONE_WIDTH {
                 let menu = self
                     .menu_button(seat, radius, false)
                     .times(1.0 / self.scale);

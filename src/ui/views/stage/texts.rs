@@ -39,6 +39,11 @@ catalogue! {
         side(number: usize): "side {number}";
         /// A small label beside a server.
         vote(candidate: &str): "vote: {candidate}";
+        /// In the same place, once the winner has counted that vote. Keep it short.
+        counted_vote: "vote counted";
+        /// Before the diamonds above a candidate, here and below. Keep it short.
+        votes_are: "votes";
+        pre_votes_are: "pre-votes";
         has_counted_vote: "The winner has counted its vote.";
         menu(name: &str): "Actions for {name}";
         disk: "disk hangs";
@@ -120,6 +125,14 @@ impl SceneTexts {
             self.tap_to_restart()
         } else {
             self.press_to_restart()
+        }
+    }
+
+    pub(super) fn name_of_votes(self, role: RoleView) -> &'static str {
+        if matches!(role, RoleView::PreCandidate { .. }) {
+            self.pre_votes_are()
+        } else {
+            self.votes_are()
         }
     }
 

@@ -227,7 +227,7 @@ impl ActionsProps {
         items
     }
 
-    /// A phone has no ⋯ beside its servers. These items open their cards, which have the same actions.
+    /// A phone has no room for labels beside its servers. These items open their cards, which have the same actions.
     fn server_items(&self) -> impl Iterator<Item = Item> {
         let lang = self.menus.lang;
         self.menus.nodes.iter().map(move |node| {

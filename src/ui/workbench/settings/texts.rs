@@ -67,7 +67,7 @@ catalogue! {
     /// The three share one line. Keep them short.
     pub(crate) fn SettingsTexts::point(StartingPoint) {
         Defaults: "Defaults";
-        Three: "3 servers, with retries";
+        Three: "3 servers and a proxy";
         FigureTwo: "Figure 2 only";
     }
 }

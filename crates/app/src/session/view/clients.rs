@@ -24,6 +24,8 @@ pub struct ClientView {
     /// The form sends from this client.
     pub is_chosen: bool,
     pub loses_reply: bool,
+    /// `true` if it does a proxy's work: it retries by itself, and reads from followers.
+    pub is_proxy: bool,
 }
 
 impl ClientView {
@@ -96,16 +98,61 @@ pub enum ClientReply {
     SessionExpired,
 }
 
-/// The requests that stand in the line under the logs: the last that each client has sent or retried, for the `room` most recent ones.
-/// A request without such a client stands there only while it is the newest of all.
-pub fn featured_requests(requests: &[RequestView], room: usize) -> Vec<&RequestView> {
+/// One place among the requests under the logs.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum RequestSlot<'a> {
+    Taken(&'a RequestView),
+    /// The place of a client that has sent nothing yet. It keeps the later clients in theirs.
+    Reserved(ClientLetter),
+}
+
+/// Fills up to `room` places. Each client has one for the last request that it has sent or retried. The newest request
+/// without a client follows, and then the other open ones, the oldest first.
+pub fn request_slots<'a>(
+    requests: &'a [RequestView],
+    clients: &[ClientView],
+    room: usize,
+) -> Vec<RequestSlot<'a>> {
     if requests
         .iter()
         .all(|request| request.sender == RequestSender::Anywhere)
     {
-        return most_telling(requests).into_iter().collect();
+        return Vec::from_iter(most_telling(requests).map(RequestSlot::Taken));
     }
 
+    let mut slots = Vec::from_iter(latest(requests, room).into_iter().map(RequestSlot::Taken));
+    let last_letter = slots.iter().filter_map(RequestSlot::letter).max();
+    for client in clients {
+        let letter = Some(client.letter);
+        let has_sent = requests
+            .iter()
+            .any(|request| request.sender.letter() == letter);
+        if !has_sent && letter < last_letter && slots.len() < room {
+            slots.push(RequestSlot::Reserved(client.letter));
+        }
+    }
+    slots.sort_by_key(|slot| (slot.letter().is_none(), slot.letter()));
+
+    for request in requests.iter().filter(|request| request.state.is_some()) {
+        let slot = RequestSlot::Taken(request);
+        if slots.len() < room && !slots.contains(&slot) {
+            slots.push(slot);
+        }
+    }
+    slots
+}
+
+impl RequestSlot<'_> {
+    const fn letter(&self) -> Option<ClientLetter> {
+        match *self {
+            Self::Taken(request) => request.sender.letter(),
+            Self::Reserved(letter) => Some(letter),
+        }
+    }
+}
+
+/// The last request of each of the `room` most recent senders. One without a client counts only while it is the newest of all.
+fn latest(requests: &[RequestView], room: usize) -> Vec<&RequestView> {
     let mut by_press = Vec::from_iter(requests);
     by_press.sort_by_key(|request| request.pressed);
 
@@ -121,7 +168,6 @@ pub fn featured_requests(requests: &[RequestView], room: usize) -> Vec<&RequestV
         }
     }
     latest.truncate(room);
-    latest.sort_by_key(|request| (request.sender.letter().is_none(), request.sender.letter()));
     latest
 }
 

@@ -23,12 +23,12 @@ use std::sync::Arc;
 
 pub use banks::Banks;
 pub use clients::{
-    CLIENTS_MAX, ClientReply, ClientView, RequestSender, RequestView, featured_requests,
+    CLIENTS_MAX, ClientReply, ClientView, RequestSender, RequestSlot, RequestView, request_slots,
 };
 pub use command_words::{CommandWords, EntryForm, SMALL_LETTER, WHOLE_LETTERS, shortened};
 pub use events::{EventLog, LoggedEvent};
 pub use flight::{FlightContent, FlightView, LostFlight};
-use flotilla_raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Span, Term, Time};
+use flotilla_raft::{Configuration, HardState, Log, LogIndex, NodeId, NodeSet, Span, Term, Time};
 use flotilla_simulator::check::{Linearizability, Violation};
 use flotilla_simulator::explain::answer::Reasoning;
 use flotilla_simulator::explain::facts::ClientKnowledge;
@@ -64,6 +64,8 @@ pub struct View {
     pub narration: Narration,
     /// The action that the headline offers.
     pub remedy: Option<Remedy>,
+    /// The leader of a resting lab in which nobody has acted yet. The headline then says what to do.
+    pub untouched_leader: Option<NodeId>,
     /// Number of events so far.
     pub events: u64,
     /// Number of lines in the event log.
@@ -179,11 +181,16 @@ pub struct LogView {
     /// The last entry that is drawn filled. A server that is down knows of no commit.
     pub commit: LogIndex,
     pub applied: LogIndex,
-    /// The last index on the disk.
+    /// A crash would take the entries after this index.
     pub durable: LogIndex,
+    pub hard_state: HardState,
+    /// The term and the vote that a crash would leave.
+    pub durable_state: HardState,
     /// The indices whose entries are neither the committed ones nor the leader's.
     pub differing: Range<u64>,
-    /// `true` if those entries are first attempts of writes that a retry has saved.
+    /// The indices that are drawn in red: the differing ones, and all after a conflict with a committed entry.
+    pub conflicting: Range<u64>,
+    /// `true` if the differing entries are first attempts of writes that a retry has saved.
     pub has_old_copies: bool,
     /// The first few pairs of its snapshot, such as `x=4`. Empty under load.
     pub snapshot_pairs: Rc<[String]>,
@@ -197,6 +204,34 @@ pub struct LogView {
     pub copies: Option<Copies>,
     /// The indices of the entries that are on their way to the end of this log, and the term of their sender.
     pub awaited: Option<(Range<u64>, Term)>,
+}
+
+impl LogView {
+    /// Shortens a mark over the entries up to `last`, so that it ends before the first that differs in this log.
+    pub fn before_differing(&self, last: LogIndex) -> LogIndex {
+        if self.differing.is_empty() {
+            last
+        } else {
+            last.min(LogIndex(self.differing.start - 1))
+        }
+    }
+
+    pub fn has_unwritten_entries(&self) -> bool {
+        self.durable < self.log.last_index()
+    }
+
+    /// The older term that the disk still has, while the server's term is only in memory.
+    pub fn older_term(&self) -> Option<Term> {
+        let term = self.durable_state.current_term;
+        (term != self.hard_state.current_term).then_some(term)
+    }
+
+    /// The same for votedFor. A vote for the same candidate in a new term is another vote.
+    pub fn older_vote(&self) -> Option<Option<NodeId>> {
+        let vote = self.hard_state.voted_for;
+        let older = self.durable_state.voted_for;
+        (older != vote || vote.is_some() && self.older_term().is_some()).then_some(older)
+    }
 }
 
 /// The servers that store an entry, and those of which its leader knows that.
@@ -213,6 +248,8 @@ pub struct Copies {
 pub struct VariableColumn {
     pub variable: Variable,
     pub values: Vec<Option<VariableValue>>,
+    /// The server whose `matchIndex` and `nextIndex` the table shows.
+    pub leader: Option<NodeId>,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -6,11 +6,11 @@ use std::rc::Rc;
 
 use flotilla_decision::DecisionMark;
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Span, Term, Time};
-use flotilla_simulator::scenario::lesson::PictureParts;
+use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::sim::SpanRange;
 pub use label::Label;
 
-use super::{ClientView, FlightView, LostFlight, NodeView, RequestView};
+use super::{ClientView, FlightView, LostFlight, NodeView, RequestView, RoleView};
 use crate::by_address::ByAddress;
 
 /// A still picture shows so many entries of a log at most.
@@ -190,6 +190,12 @@ impl SceneServer {
         }
     }
 
+    /// The term, unless the server is down or a card hides terms.
+    pub fn shown_term(&self, hidden: PictureParts) -> Option<Term> {
+        let has_term = !matches!(self.node.role, RoleView::Down | RoleView::Outside);
+        (has_term && !hidden.has(PicturePart::Terms)).then_some(self.node.term)
+    }
+
     /// Returns the rest of the election timeout at `now` µs, as a share of the ring.
     pub fn timer_rest(&self, now: f64) -> Option<f64> {
         let (_, fires) = self.timer?;
@@ -239,7 +245,7 @@ pub struct Chip {
     /// `true` for the no-op with which a leader opens its term.
     pub opens_term: bool,
     pub is_committed: bool,
-    /// `true` if the committed entry at this index, or else the leader's, has another term.
+    /// `true` if it is drawn in red: see [`LogView::conflicting`](super::LogView::conflicting).
     pub differs: bool,
     /// `true` if a wrong rule has erased a committed entry of another term at this index.
     pub replaces_committed: bool,

@@ -120,7 +120,7 @@ impl ShownTable {
             && wide.all(|column| {
                 (needs.command_width)(*column.indices.end(), layout.form) <= column.width
             })
-            && beside.is_none_or(|(width, needed)| needed.reserved(table) <= width)
+            && beside.is_none_or(|(width, needed)| needs.reserved(needed, table) <= width)
             && play
                 .turning_point
                 .iter()

@@ -27,7 +27,7 @@ const SCALE_MAX: f64 = 2.4;
 const LARGE_SCALE: f64 = 1.3;
 const LARGE_WRITES: usize = 9;
 
-/// The width after the longest log for "2 of 5, needs 3", with its dots and without them.
+/// The width after the longest log for "2 of 5, needs 3", and for a shorter remark.
 pub const GUTTER: f64 = 104.0;
 pub const NARROW_GUTTER: f64 = 70.0;
 /// The width of a column with a short command, and the least width of a narrow one, unless the table is compact.
@@ -37,8 +37,10 @@ const BARE: f64 = 23.0;
 const LOG_WIDTH: RangeInclusive<f64> = 320.0..=450.0;
 /// A narrower table has no room for a column beside the logs.
 const BESIDE_TABLE: f64 = 440.0;
-/// The names, five writes and the narrow gutter have this width before that column gets more than its least.
-const BEFORE_BESIDE: f64 = 510.0;
+/// The names, the latest writes and the narrow gutter have this width before that column gets more than its least.
+const BEFORE_BESIDE: f64 = 485.0;
+/// The names and the folded logs keep this width if that column comes first.
+const BEFORE_FIRST: f64 = 150.0;
 /// Beside that column, the logs fold down to this width before the narrow gutter goes. It holds the longest command.
 const FOLDED_LOG: f64 = 250.0;
 /// A log of this length is rather unfolded than given more commands. The logs of Figure 7 have twelve entries.
@@ -75,9 +77,11 @@ pub struct TableNeeds<'a> {
     /// `true` if tabs choose the column beside the logs, even if none is chosen.
     pub has_tabs: bool,
     pub beside: Option<BesideNeeds>,
+    /// `true` if the logs fold before that column leaves anything out.
+    pub is_beside_first: bool,
     /// The width in which the first column shows the values of the snapshots, or 0.
     pub snapshot_width: f64,
-    /// The height of the lines under the table.
+    /// The height of the lines under the table, and of any further line above its rows.
     pub foot: f64,
 }
 
@@ -90,13 +94,6 @@ pub struct BesideNeeds {
     pub whole: f64,
     /// It grows up to this width in the room that the logs leave.
     pub most: f64,
-}
-
-impl BesideNeeds {
-    /// The width that it gets before the logs get any, in a table of this width.
-    pub(super) fn reserved(&self, table: f64) -> f64 {
-        self.whole.min(table - BEFORE_BESIDE).max(self.least)
-    }
 }
 
 #[derive(Clone)]
@@ -144,7 +141,7 @@ impl TableLayout {
         } else {
             needs.name_width.max(needs.title_width)
         };
-        let reserved = beside.map_or(0.0, |beside| beside.reserved(width / scale));
+        let reserved = beside.map_or(0.0, |beside| needs.reserved(beside, width / scale));
         let mut log_width = width / scale - name_width - needs.notes_width - reserved;
         let mut gutter = needs.gutter(log_width, beside.is_some());
         log_width -= gutter;
@@ -201,6 +198,16 @@ impl TableLayout {
 }
 
 impl TableNeeds<'_> {
+    /// The width that the column beside the logs gets before they get any, in a table of this width.
+    pub(super) fn reserved(&self, beside: BesideNeeds, table: f64) -> f64 {
+        let logs = if self.is_beside_first {
+            BEFORE_FIRST
+        } else {
+            BEFORE_BESIDE
+        };
+        beside.whole.min(table - logs).max(beside.least)
+    }
+
     /// The gutter keeps its width while it is empty, so that a count moves no column.
     fn gutter(&self, log_width: f64, is_beside_column: bool) -> f64 {
         let usual_logs = if is_beside_column {
@@ -237,10 +244,10 @@ impl TableNeeds<'_> {
         } else {
             ROW * count.min(10.0)
         };
-        let beside = if self.beside.is_some() {
-            1.5 * COLUMN
-        } else {
-            0.0
+        let beside = match self.beside {
+            Some(beside) if self.is_beside_first => beside.whole.max(1.5 * COLUMN),
+            Some(_) => 1.5 * COLUMN,
+            None => 0.0,
         };
         self.name_width + logs + self.notes_width + beside
     }

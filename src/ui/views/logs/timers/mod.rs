@@ -85,6 +85,7 @@ impl Timers {
         let timers = self.clone();
         let texts = TimersTexts::new(lang);
         BesideColumn {
+            groups: Vec::new(),
             needs: BesideNeeds {
                 tab: BesideTab::Timers.id(),
                 least: 250.0,

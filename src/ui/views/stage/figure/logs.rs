@@ -65,15 +65,19 @@ pub(super) fn draw(pen: &Pen, picture: &FigurePicture, (width, height): (f64, f6
 fn commit_line(pen: &Pen, picture: &FigurePicture, rafts: &Rafts<'_>, lang: Lang) {
     let texts = LogsTexts::new(lang);
     let view = picture.session.view();
+    let top = rafts.rows.first().map(|(server, _)| server.node.id);
+    let top = view.logs.iter().find(|log| Some(log.id) == top);
+    let [committed, declared] = [view.committed, view.declared]
+        .map(|last| top.map_or(last, |log| log.before_differing(last)).0);
     let stretches = [
         (
-            1..=view.committed.0,
+            1..=committed,
             texts.committed_columns(),
             &pen.theme.good,
             Anchor::End,
         ),
         (
-            view.committed.0 + 1..=view.declared.0,
+            committed + 1..=declared,
             texts.declared_columns(),
             &pen.theme.ink,
             Anchor::Start,

@@ -1,6 +1,7 @@
 //! Plays each frame at a pace at which its headline can be read, and says which headline is on the screen.
 
 use flotilla_decision::TurningPoint;
+use flotilla_raft::NodeId;
 use flotilla_simulator::explain::narration::Narration;
 use flotilla_timeline::Moment;
 use flotilla_timeline::share::AUTOMATIC;
@@ -17,6 +18,7 @@ use crate::session::live::telling::catching_up::{
 use crate::session::live::telling::look_ahead::{ComingNews, LookAhead};
 use crate::session::live::telling::rest::RestWatch;
 use crate::session::live::telling::shown_headline::{ShownHeadline, StatedSituation};
+use crate::settings::prepared_settings;
 
 /// The choice between the pace and the headlines, if events come faster than anybody can read.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -53,6 +55,13 @@ impl OpenRun {
         let on_screen = self.shown_headline()?;
         let stated = on_screen.stated.as_ref()?;
         (self.remembered_headline()?.event == on_screen.headline.event).then_some(stated)
+    }
+
+    /// The leader, if the free lab is at rest and its run has no steps but its settings.
+    pub(crate) fn untouched_leader(&self) -> Option<NodeId> {
+        let script = self.run().script();
+        let leader = self.stated_situation()?.situation.leader()?;
+        (script.steps.len() == prepared_settings(script)).then_some(leader)
     }
 
     /// `true` while the free lab plays a cluster that can decide nothing until somebody acts on it.

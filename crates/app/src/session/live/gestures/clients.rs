@@ -3,7 +3,7 @@
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::facts::blocked_hint;
 use flotilla_simulator::scenario::{AddedStep, NodeSelector, Run, StepKind, Verb};
-use flotilla_simulator::sim::{RequestState, World};
+use flotilla_simulator::sim::{ReadFrom, RequestState, World};
 
 use crate::session::live::open_run::OpenRun;
 use crate::session::live::parts::client_choice::ClientChoice;
@@ -139,6 +139,7 @@ fn views(world: &World, chosen: Option<NodeId>) -> Vec<ClientView> {
         blocked_hint: blocked_hint(world, beside),
         is_chosen: chosen == Some(beside),
         loses_reply: world.loses_next_reply(beside),
+        is_proxy: world.has_auto_retry() && world.proxy().reads == ReadFrom::Followers,
     });
     views.collect()
 }

@@ -251,6 +251,7 @@ impl Session {
         view.narration = narration;
         view.featured = watch.views.featured.entries(&view, run);
         view.remedy = shown.remedy();
+        view.untouched_leader = shown.untouched_leader();
         scene::follow_headline(&mut view, shown);
         card_scene::keep_answer_out_of_logs(&mut view, shown);
         view
@@ -601,10 +602,9 @@ impl Session {
         {
             scene.arrived = flights::arrived(&decision, shown.run().world());
         }
-        if let Some((winner, voters)) = shown.winning_votes() {
+        if let Some((_, voters)) = shown.winning_votes() {
             let servers = scene.servers.iter_mut();
             for voter in servers.filter(|server| voters.contains(server.node.id)) {
-                voter.vote = Some(winner);
                 voter.has_counted_vote = true;
             }
         }

@@ -50,6 +50,7 @@ impl PicturedLogs<'_> {
             notes_width: 0.0,
             has_tabs: false,
             beside: None,
+            is_beside_first: false,
             snapshot_width: 0.0,
             foot: 0.0,
         };
@@ -164,7 +165,7 @@ impl Session {
         let world = shown.run().world();
         let entry = log.log.get(LogIndex(index))?;
         Some(Chip {
-            differs: self.marks_conflicts() && log.differing.contains(&index),
+            differs: self.marks_conflicts() && log.conflicting.contains(&index),
             is_retry: first_copy(&log.log, LogIndex(index)).is_some(),
             ..chip(
                 index,

@@ -20,7 +20,9 @@ use crate::session::live::explaining::card::{marks_conflicts, spotlight};
 use crate::session::live::gestures::{clients, verbs};
 use crate::session::live::open_run::OpenRun;
 use crate::session::live::pace::player::PlayState;
-use crate::session::live::world_views::log_views::{chip, log_base, quorums, snapshot};
+use crate::session::live::world_views::log_views::{
+    chip, conflicting, log_base, quorums, snapshot,
+};
 use crate::session::live::world_views::{cluster_views, flights, requests};
 use crate::session::view::{
     CHIPS_MAX, Chip, ClientView, FlightView, LogView, NewestOperation, NodeView, RequestFlaw,
@@ -313,7 +315,7 @@ fn lease(server: &Server, now: Time) -> Option<SceneLease> {
 
 fn chips(server: &Server, last_index: u64, suspects: Suspects, run: &Run) -> Vec<Chip> {
     let world = run.world();
-    let differing = marks::differing(world, run.witness(), server);
+    let conflicting = conflicting(run, server);
     let first = LogIndex(last_index.saturating_sub(CHIPS_MAX) + 1);
     let entries = server
         .log()
@@ -328,7 +330,7 @@ fn chips(server: &Server, last_index: u64, suspects: Suspects, run: &Run) -> Vec
                 .narration()
                 .erased
                 .is_some_and(|(at, term)| at == index && term != entry.term),
-            differs: differing.contains(&index.0),
+            differs: conflicting.contains(&index.0),
             is_retry: server.retry_of(index).is_some(),
             ..chip(index.0, entry, is_committed, server, world)
         }

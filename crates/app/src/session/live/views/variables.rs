@@ -64,6 +64,7 @@ fn column(variable: Variable, leader: Option<&Server>, open: &OpenRun) -> Variab
     VariableColumn {
         variable,
         values: values.collect(),
+        leader: leader.map(Server::id),
     }
 }
 

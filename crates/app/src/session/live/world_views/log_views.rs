@@ -29,8 +29,19 @@ pub(crate) fn renew(shown: &mut Rc<[LogView]>, run: &Run) {
         log: shown_log(server, world),
         commit: server.commit_index(),
         applied: server.last_applied(),
-        durable: server.durable_index(),
+        durable: if loses_unwritten(server, world) {
+            server.durable_index()
+        } else {
+            server.log().last_index()
+        },
+        hard_state: server.hard_state(),
+        durable_state: if loses_unwritten(server, world) {
+            server.durable_hard_state()
+        } else {
+            server.hard_state()
+        },
         differing: marks::differing(world, witness, server),
+        conflicting: conflicting(run, server),
         snapshot_pairs: Rc::default(),
         has_old_copies: is_calm && marks::has_old_copies(world, witness, server),
         is_stranded: marks::is_stranded(world, server),
@@ -68,7 +79,24 @@ fn fingerprint(view: &LogView) -> impl PartialEq {
     let marks = [view.commit, view.applied, view.durable];
     let role = (view.down, view.leads, view.is_stranded, &view.progress);
     let replication = (view.copies, &view.awaited, view.has_old_copies);
-    (view.id, role, ends, marks, &view.differing, replication)
+    let states = (view.hard_state, view.durable_state);
+    let conflicts = (&view.differing, &view.conflicting);
+    (view.id, role, ends, marks, states, conflicts, replication)
+}
+
+/// `true` if a crash takes what the server has not yet written to its disk.
+fn loses_unwritten(server: &Server, world: &World) -> bool {
+    server.is_up() && server.writes_under_way() > 0 && world.disk_of(server).lose_unsynced
+}
+
+/// A follower deletes a conflicting entry together with all that follow it (§5.3).
+pub(crate) fn conflicting(run: &Run, server: &Server) -> Range<u64> {
+    let differing = marks::differing(run.world(), run.witness(), server);
+    if !differing.is_empty() && differing.start <= run.witness().committed_index().0 {
+        differing.start..server.log().last_index().0 + 1
+    } else {
+        differing
+    }
 }
 
 /// The last entry that a server has only in its snapshot.

@@ -30,12 +30,24 @@ fn next_layout(
     named: &[u64],
     size: (f64, f64),
 ) -> TableLayout {
+    with_needs(rows, commands, named, size.0 > 1_100.0, |needs| {
+        table.layout(&needs, size, play)
+    })
+}
+
+fn with_needs(
+    rows: &[RowTerms],
+    commands: &[CommandWords],
+    named: &[u64],
+    is_large: bool,
+    lay_out: impl FnOnce(TableNeeds<'_>) -> TableLayout,
+) -> TableLayout {
     let needs = TableNeeds {
         rows: rows.iter().collect(),
         rivers: 0,
         span: 1..=commands.len() as u64,
         is_of_run: true,
-        is_large: size.0 > 1_100.0,
+        is_large,
         lost: &[],
         may_be_wide: &|_| true,
         widest_form: EntryForm::OneLine,
@@ -58,10 +70,11 @@ fn next_layout(
             whole: 130.0,
             most: 220.0,
         }),
+        is_beside_first: false,
         snapshot_width: 0.0,
         foot: 32.0,
     };
-    table.layout(&needs, size, play)
+    lay_out(needs)
 }
 
 #[test]
@@ -86,6 +99,31 @@ fn each_screen_has_its_number_of_wide_writes() {
             .take_while(|column| column.has_commands);
         assert!(latest.count() >= wide, "{size:?}");
         assert_eq!(layout.beside_width.is_some(), has_stores, "{size:?}");
+    }
+}
+
+#[test]
+fn column_that_comes_first_folds_the_logs() {
+    let rows = vec![RowTerms::Typed(1, vec![Term(1); 6]); 5];
+    let commands = vec![CommandWords::of_text("country=Peru"); 6];
+    let store = BesideNeeds {
+        tab: "store",
+        least: 130.0,
+        whole: 320.0,
+        most: 320.0,
+    };
+
+    for (is_beside_first, is_whole) in [(false, false), (true, true)] {
+        let needs = |needs: TableNeeds<'_>| {
+            let needs = TableNeeds {
+                beside: Some(store),
+                is_beside_first,
+                ..needs
+            };
+            TableLayout::of(&needs, (480.0, 330.0))
+        };
+        let layout = with_needs(&rows, &commands, &[], false, needs);
+        assert_eq!(layout.beside_width >= Some(store.whole), is_whole);
     }
 }
 

@@ -1,0 +1,125 @@
+//! The marks on the logs: what a crash would take, and which entries are lost.
+
+use flotilla_app::Msg;
+use flotilla_app::rules::RulesUse;
+use flotilla_app::session::act::Act;
+use flotilla_app::session::view::{LogView, RequestFlaw};
+use flotilla_raft::{LogIndex, RuleChange, Term};
+use flotilla_rules::RuleSet;
+use flotilla_simulator::scenario::{Run, parse};
+use flotilla_simulator::sim::{Config, Outcome};
+
+use crate::browser::{Tab, node};
+
+fn opened(scenario: &str, millis: u64) -> Tab {
+    let mut tab = Tab::new();
+    tab.drop_file("run.toml", &format!("title = 'T'\n{scenario}"));
+    tab.run_for(millis);
+    tab
+}
+
+fn step(tab: &mut Tab, verb: &str) {
+    let scenario = parse(&format!("title = 'T'\n[[step]]\n{verb}")).unwrap();
+    tab.act(Act::Do(scenario.steps[0].verb.clone()));
+}
+
+fn log(tab: &Tab, number: usize) -> LogView {
+    tab.app.session().view().logs[number - 1].clone()
+}
+
+const HUNG_DISK: &str =
+    "step = [{ at = '1s', node = { id = 'S2', disk_hangs = true } }, { crash = 'leader' }]";
+
+#[test]
+fn crash_takes_exactly_what_is_hatched() {
+    let mut tab = opened(HUNG_DISK, 1_600);
+    let before = log(&tab, 2);
+    assert_eq!(before.older_term(), Some(Term(1)));
+    assert_eq!(before.older_vote(), Some(Some(node(3))));
+    assert!(before.has_unwritten_entries());
+
+    step(&mut tab, "crash = 'S2'");
+    let after = log(&tab, 2);
+    assert_eq!(after.hard_state, before.durable_state);
+    assert_eq!(after.log.last_index(), before.durable);
+    assert_eq!((after.older_term(), after.older_vote()), (None, None));
+}
+
+#[test]
+fn nothing_is_hatched_if_a_crash_loses_nothing() {
+    let tab = opened(&format!("disk.lose_unsynced = false\n{HUNG_DISK}"), 1_600);
+    let log = log(&tab, 2);
+    assert_eq!(log.hard_state.current_term, Term(2));
+    assert_eq!((log.older_term(), log.older_vote()), (None, None));
+    assert!(!log.has_unwritten_entries());
+}
+
+#[test]
+fn all_entries_after_a_lost_one_are_red() {
+    let mut tab = opened("", 600);
+    step(&mut tab, "isolate = 'S3'");
+    for value in [1, 2] {
+        step(
+            &mut tab,
+            &format!("request = {{ put = 'x', value = '{value}', beside = 'S3' }}"),
+        );
+    }
+    tab.run_for(1_000);
+
+    let committed = tab.app.session().view().committed;
+    let old_leader = log(&tab, 3);
+    assert_eq!(committed, LogIndex(2));
+    assert_eq!(old_leader.before_differing(committed), LogIndex(1));
+    assert_eq!(log(&tab, 1).before_differing(committed), committed);
+    assert_eq!(old_leader.differing, 2..3);
+    assert_eq!(old_leader.conflicting, 2..4);
+}
+
+#[test]
+fn early_reply_loses_a_saved_write_in_the_lab() {
+    let mut tab = Tab::open(&Default::default(), "rules/ack-before-fsync");
+    tab.send(Msg::UseRules(RulesUse::Try));
+    tab.run_for(2_000);
+
+    step(&mut tab, "request = { put = 'x', value = '1' }");
+    let request = |tab: &Tab| tab.app.session().view().requests[0].clone();
+    for _ in 0..100 {
+        if request(&tab).record.outcome == Outcome::Pending {
+            tab.run_for(1);
+        }
+    }
+    assert!(matches!(request(&tab).record.outcome, Outcome::Ok(_)));
+
+    step(&mut tab, "crash = 'all'");
+    step(&mut tab, "restart = 'all'");
+    tab.run_for(3_000);
+    assert_eq!(request(&tab).flaw, Some(RequestFlaw::Lost));
+}
+
+/// A change's own run also chooses a size, timeouts and latencies, which the user of a lab can steer by hand.
+#[test]
+fn each_unsafe_change_does_harm_with_the_disks_of_its_lab() {
+    for change in RuleChange::every() {
+        let rules = RuleSet::from(change);
+        let Some(shown) = rules.known().and_then(|known| known.demonstration) else {
+            continue;
+        };
+        let is_safe = |config: Config| {
+            let mut script = (*shown.changed.scenario).clone();
+            script.config = config;
+            let seed = script.seed;
+            let mut run = Run::new(script.into(), seed);
+            run.run_to_end();
+            run.monitor().is_safe()
+        };
+
+        let own = shown.changed.scenario.config.clone();
+        let lab = rules.lab_config();
+        let mut of_lab = own.clone();
+        of_lab.disk = lab.disk;
+        of_lab.raft.append_once = lab.raft.append_once;
+        of_lab.raft.reads = lab.raft.reads;
+        of_lab.raft.pre_vote = lab.raft.pre_vote;
+        assert_eq!(is_safe(of_lab), is_safe(own), "{change}");
+    }
+}

@@ -1,0 +1,279 @@
+//! The words beside a server: its role, its term, and whatever else is special about it. They open its menu.
+
+use flotilla_app::session::view::{RoleView, Scene, SceneServer};
+use flotilla_raft::{NodeId, NodeSet, Term};
+use flotilla_simulator::scenario::lesson::PicturePart;
+use flotilla_simulator::sim::{ClockRate, SpanRange};
+use flotilla_text::i18n::{Lang, line_pieces, say, width_in_letters};
+
+use super::frame::{Frame, side_number};
+use super::layout::FEW_SERVERS;
+use super::marks::Brush;
+use super::sizes::{LETTER_WIDTH, Sizes};
+use super::texts::SceneTexts;
+use crate::ui::widgets::pen::{Anchor, Font};
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::text::Decimal;
+use crate::ui::widgets::theme::Theme;
+
+/// The height of a line, at text size 1.
+const LINE: f64 = 1.3;
+
+/// The middle, the width and the height of a part of a label.
+pub(super) type LabelBox = (Point, f64, f64);
+
+#[derive(Clone, Copy, PartialEq)]
+enum LineKind {
+    Role,
+    Term(Term),
+    Note,
+    Fault,
+    /// The side of a cut that the user is choosing.
+    Side,
+    /// A press on these words restarts the server.
+    Restart,
+}
+
+impl LineKind {
+    fn colour(self, theme: &Theme) -> &str {
+        match self {
+            Self::Role | Self::Note => &theme.ink,
+            Self::Term(term) => theme.deep(term),
+            Self::Fault => &theme.bad,
+            Self::Side => &theme.accent,
+            Self::Restart => &theme.muted,
+        }
+    }
+
+    fn font(self, sizes: Sizes) -> Font {
+        if self == Self::Role {
+            Font::Bold(sizes.text + 1.0)
+        } else {
+            Font::Plain(sizes.text)
+        }
+    }
+}
+
+type LabelLine = (String, LineKind);
+
+pub(super) struct ServerLabel {
+    lines: Vec<LabelLine>,
+    /// Level with the first line, and as far from the seat as the disc's edge.
+    start: Point,
+    /// 1 on the right of the disc, and -1 on its left.
+    side: f64,
+    sizes: Sizes,
+}
+
+impl Frame<'_> {
+    /// Writes the label of the server at this position. A stage without room for labels has only a badge with the first note.
+    pub fn write_label(&self, brush: Brush, position: usize) {
+        let sizes = brush.sizes;
+        if sizes.has_labels {
+            return self.label(position).draw(brush, self.attention.has_menus);
+        }
+
+        let server = &self.scene.servers[position];
+        if sizes.has_commands()
+            && self.scene.servers.len() <= FEW_SERVERS
+            && let Some((text, kind)) = self.notes(server).first()
+        {
+            let radius = sizes.radius(self.motions.size(server));
+            let below = self.layout.seats[position].moved(0.0, radius + 0.5 * sizes.text);
+            brush.badge(below, text, kind.colour(brush.pen.theme));
+        }
+    }
+
+    pub fn label(&self, position: usize) -> ServerLabel {
+        let layout = self.layout;
+        let sizes = layout.sizes;
+        let server = &self.scene.servers[position];
+        let seat = layout.seats[position];
+        let lines = self.lines(server);
+
+        // Lines after the third go downwards. The stage's lower edge pushes them up.
+        let middle = layout.label(seat);
+        let line = LINE * sizes.text;
+        let count = lines.len().max(1) as f64;
+        let top = middle.y - line / 2.0 * (count - 1.0).min(2.0);
+        let top = top.min(layout.size.1 - line * (count - 0.5));
+
+        let side = (middle.x - seat.x).signum();
+        let radius = sizes.radius(self.motions.size(server));
+        ServerLabel {
+            lines,
+            start: Point::new(seat.x + side * radius, top),
+            side,
+            sizes,
+        }
+    }
+
+    fn lines(&self, server: &SceneServer) -> Vec<LabelLine> {
+        let texts = SceneTexts::new(self.lang);
+        let hidden = self.scene.hidden;
+        let role = self.motions.role(server);
+
+        let mut lines = Vec::new();
+        if role == RoleView::Down || !hidden.has(PicturePart::Roles) {
+            lines.push((texts.role(role).to_owned(), LineKind::Role));
+        }
+        if let Some(term) = server.shown_term(hidden) {
+            lines.push((texts.term(term), LineKind::Term(term)));
+        }
+
+        let mut notes = Vec::new();
+        if server.is_stranded && !hidden.has(PicturePart::Roles) {
+            let lack = if server.commits_by_majority {
+                texts.no_majority()
+            } else {
+                texts.cannot_commit()
+            };
+            notes.push((lack.to_owned(), LineKind::Fault));
+        }
+        notes.extend(self.notes(server));
+        if role == RoleView::Down && self.attention.offers_restart && self.attention.draft.is_none()
+        {
+            notes.push((texts.how_to_restart().to_owned(), LineKind::Restart));
+        }
+
+        let sizes = self.layout.sizes;
+        let letters = (sizes.label().0 / sizes.text / LETTER_WIDTH).round() as usize;
+        for (note, kind) in notes {
+            lines.extend(wrapped(&note, letters).into_iter().map(|line| (line, kind)));
+        }
+        lines
+    }
+
+    /// The most important comes first.
+    fn notes(&self, server: &SceneServer) -> Vec<LabelLine> {
+        let texts = SceneTexts::new(self.lang);
+        let node = &server.node;
+        let draft = self.attention.draft.as_ref();
+        let side = draft.map(|groups| texts.side(side_number(node.id.index(), groups)));
+        let fault = node.disk.hangs.then(|| texts.disk().to_owned());
+        let lease = server.lease.map(|lease| {
+            if lease.share > 0.0 {
+                texts.lease()
+            } else {
+                texts.no_lease()
+            }
+        });
+
+        let plain = [
+            configurations(node.id, self.scene, texts).map(str::to_owned),
+            vote(server, self.scene, texts),
+            lease.map(str::to_owned),
+            (node.clock != ClockRate::TRUE).then(|| texts.clock(Decimal(node.clock.as_f64()))),
+            distance(node.id, self.scene, self.lang),
+        ];
+
+        let mut notes = Vec::from_iter(side.map(|side| (side, LineKind::Side)));
+        notes.extend(fault.map(|fault| (fault, LineKind::Fault)));
+        notes.extend(
+            plain
+                .into_iter()
+                .flatten()
+                .map(|note| (note, LineKind::Note)),
+        );
+        notes
+    }
+}
+
+impl ServerLabel {
+    fn draw(&self, Brush { pen, sizes }: Brush, has_menu: bool) {
+        let anchor = if self.side < 0.0 {
+            Anchor::End
+        } else {
+            Anchor::Start
+        };
+        // The gap has room for an outline around the disc.
+        let first = self.start.moved(self.side * 8.0 * sizes.unit.max(1.0), 0.0);
+        for (number, (text, kind)) in self.lines.iter().enumerate() {
+            let at = first.moved(0.0, LINE * sizes.text * number as f64);
+            pen.write_at(anchor, text, at, kind.font(sizes), kind.colour(pen.theme));
+        }
+
+        if has_menu {
+            let line = self.lines.first();
+            let width = line.map_or(0.0, |(text, kind)| pen.measure(text, kind.font(sizes)));
+            let chevron = first.moved(self.side * (width + 0.7 * sizes.text), 0.0);
+            pen.shape(chevron, sizes.text, [(-0.3, -0.1), (0.0, 0.2), (0.3, -0.1)])
+                .stroke(&pen.theme.accent, 1.8);
+        }
+    }
+
+    /// The words that open the menu, and those that restart the server.
+    pub fn boxes(&self) -> (LabelBox, Option<LabelBox>) {
+        let count = self.lines.len();
+        let lines = self.lines.iter();
+        let before_restart = lines
+            .take_while(|(_, kind)| *kind != LineKind::Restart)
+            .count();
+
+        // A single line is too low a target, so the box grows upwards.
+        let end = before_restart.max(1) as f64;
+        let menu = self.box_of((end - 2.0).min(0.0), end);
+        let restart = (before_restart < count).then(|| self.box_of(end, count as f64));
+        (menu, restart)
+    }
+
+    /// Lines count from the top of the first.
+    fn box_of(&self, from: f64, to: f64) -> LabelBox {
+        let line = LINE * self.sizes.text;
+        let width = self.sizes.label().0;
+        let down = line * (from.midpoint(to) - 0.5);
+        let middle = self.start.moved(self.side * width / 2.0, down);
+        (middle, width, line * (to - from))
+    }
+}
+
+/// The groups of a joint configuration in which the server votes.
+fn configurations(id: NodeId, scene: &Scene, texts: SceneTexts) -> Option<&'static str> {
+    let members = scene.members;
+    let votes_in = |voters: NodeSet| members.is_joint() && voters.contains(id);
+    match (votes_in(members.outgoing()), votes_in(members.voters())) {
+        (true, true) => Some(texts.both_groups()),
+        (true, false) => Some(texts.old_group()),
+        (false, true) => Some(texts.new_group()),
+        (false, false) => None,
+    }
+}
+
+fn vote(server: &SceneServer, scene: &Scene, texts: SceneTexts) -> Option<String> {
+    if scene.hidden.has(PicturePart::Counts) {
+        return None;
+    }
+    if server.has_counted_vote {
+        return Some(texts.counted_vote().to_owned());
+    }
+    Some(texts.vote(&scene.server(server.vote?)?.name))
+}
+
+/// Names the latency of their own that the links to all other servers share.
+fn distance(server: NodeId, scene: &Scene, lang: Lang) -> Option<String> {
+    let mut latencies = scene
+        .latencies
+        .iter()
+        .filter(|&&(from, to, _)| from == server || to == server)
+        .map(|&(.., latency)| latency);
+    let latency: SpanRange = latencies.next()?;
+    let links = 1 + latencies.filter(|&other| other == latency).count();
+    (links + 1 == scene.servers.len()).then(|| say!(lang, "{latency} away", latency))
+}
+
+/// Breaks a text into lines of about so many letters.
+fn wrapped(text: &str, letters: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in line_pieces(text) {
+        match lines.last_mut() {
+            Some(line) if width_in_letters(line) + width_in_letters(word.trim_end()) <= letters => {
+                line.push_str(word)
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    for line in &mut lines {
+        line.truncate(line.trim_end().len());
+    }
+    lines
+}
