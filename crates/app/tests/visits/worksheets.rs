@@ -338,10 +338,10 @@ fn first_edition_keeps_its_crash_and_its_grades() {
 }
 
 #[test]
-fn second_edition_is_graded_without_a_warning() {
-    for (name, first_experiment) in [("elections", 0), ("partitions", 1)] {
+fn later_editions_are_graded_without_a_warning() {
+    for (name, first_experiment) in [("elections-2", 0), ("partitions-2", 1), ("partitions-3", 1)] {
         for lang in FROZEN_LANGUAGES {
-            let path = format!("crates/course/frozen/worksheet-{name}-2.{lang}.toml");
+            let path = format!("crates/course/frozen/worksheet-{name}.{lang}.toml");
             let mut student = Tab::new();
             student.drop_file("sheet.toml", &project_file(&path));
             student.send(Msg::Learn(LearnMsg::GoTo(first_experiment)));

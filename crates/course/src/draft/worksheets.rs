@@ -21,7 +21,7 @@ impl ReadyWorksheet {
             file: include_str!("../../../../course/worksheets/elections.toml"),
         },
         Self {
-            id: "worksheet-partitions-3",
+            id: "worksheet-partitions-4",
             title: text!("Partitions and lost writes" as "worksheet"),
             file: include_str!("../../../../course/worksheets/partitions.toml"),
         },
@@ -53,11 +53,12 @@ pub struct FrozenWorksheet {
 }
 
 impl FrozenWorksheet {
-    const IDS: [&str; 4] = [
+    const IDS: [&str; 5] = [
         "worksheet-elections",
         "worksheet-partitions",
         "worksheet-elections-2",
         "worksheet-partitions-2",
+        "worksheet-partitions-3",
     ];
     /// The languages in which these editions were handed out.
     const LANGUAGES: [&str; 4] = ["en", "es", "pt", "zh"];
