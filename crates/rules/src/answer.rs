@@ -58,7 +58,7 @@ pub fn quote_rules(mut answer: Reasoning, run: &Run) -> Reasoning {
 
 fn blamed(answer: &Reasoning) -> Option<Policy> {
     answer.causes.iter().find_map(|cause| match cause.note {
-        CauseNote::ChangedRules(policy) => Some(policy),
+        CauseNote::ChangedRules(titles) => Some(titles.0),
         _ => None,
     })
 }

@@ -14,7 +14,7 @@ use crate::explain::observed::majority::newest_configuration;
 use crate::explain::observed::{
     Ballot, Commit, Count, EmptyDisk, FaultKind, Occasion, OperationEntry, Period, Reign, Replier,
 };
-use crate::explain::wording::{CauseNote, InWords, Principle, Reason, Several};
+use crate::explain::wording::{CauseNote, InWords, Principle, Reason, RuleTitles, Several};
 use crate::sim::{ClockRate, Happening, OperationRecord, ReadMode, Server};
 
 /// The kind of harm decides which broken assumptions can have had a part.
@@ -527,7 +527,9 @@ fn name_assumption(
         (BrokenAssumption::ChangedRule(_), _) => {
             why.say(Reason::RulesChanged);
             if !why.blame_changed_rules() {
-                why.setting(CauseNote::ChangedRules(why.world.config().raft.policy));
+                why.setting(CauseNote::ChangedRules(RuleTitles(
+                    why.world.config().raft.policy,
+                )));
             }
             Principle::SAFETY
         }

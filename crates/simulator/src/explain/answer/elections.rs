@@ -16,7 +16,9 @@ use crate::explain::observed::{
     Ballot, Count, FaultKind, Period, Reign, ReignEnd, Rise, is_slow, rules_of,
 };
 use crate::explain::state::has_guarantees;
-use crate::explain::wording::{CauseNote, Clause, InWords, Principle, Reason, Several, Share};
+use crate::explain::wording::{
+    CauseNote, Clause, InWords, Principle, Reason, RuleTitles, Several, Share,
+};
 use crate::sim::{ClockRate, Server};
 
 pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
@@ -313,7 +315,9 @@ pub(super) fn too_few(
 
     if count.is_majority() {
         why.say(Reason::MajorityTooFew);
-        why.setting(CauseNote::ChangedRules(world.config().raft.policy));
+        why.setting(CauseNote::ChangedRules(RuleTitles(
+            world.config().raft.policy,
+        )));
     }
 }
 

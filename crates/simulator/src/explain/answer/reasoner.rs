@@ -11,7 +11,7 @@ use crate::explain::observed::{
     Occasion, Period,
 };
 use crate::explain::wording::{
-    CauseNote, Clause, ClientDeed, InWords, LinkDirection, Principle, Reason,
+    CauseNote, Clause, ClientDeed, InWords, LinkDirection, Principle, Reason, RuleTitles,
 };
 use crate::sim::{Happening, Server, World};
 
@@ -243,7 +243,7 @@ impl<'a> Reasoner<'a> {
             .wrong_rules()
             .with_quorums(policy.vote_quorum(), policy.commit_quorum());
         if !suspects.is_correct() {
-            self.setting(CauseNote::ChangedRules(suspects));
+            self.setting(CauseNote::ChangedRules(RuleTitles(suspects)));
         }
         !suspects.is_correct()
     }

@@ -1,6 +1,6 @@
 //! The sentences about violations, stale reads and lost writes.
 
-use flotilla_raft::{NodeSet, Policy, Rule};
+use flotilla_raft::{NodeSet, Rule};
 use flotilla_text::i18n::catalogue;
 
 use super::entries::shortened;
@@ -8,7 +8,7 @@ use super::{Sentence, short_form};
 use crate::check::{Linearizability, Property};
 use crate::explain::facts::{ClientKnowledge, missed_write};
 use crate::explain::observed::Observers;
-use crate::explain::wording::{Damage, InWords, Several, on_one_line};
+use crate::explain::wording::{Damage, InWords, RuleTitles, Several, on_one_line};
 use crate::sim::kv::Response;
 use crate::sim::{Happening, OperationStep, Outcome, ReadMode, Server};
 
@@ -16,7 +16,7 @@ catalogue! {
     /// Something in a run that Raft's guarantees exclude.
     pub enum BrokenAssumption {
         WipedDisk(servers: Several): "The disk of {servers} was wiped." | "The disks of {servers} were wiped." for servers;
-        ChangedRule(rules: Policy): "A rule is changed: {rules}.";
+        ChangedRule(rules: RuleTitles): "A rule is changed: {rules}.";
         LocalReads: "Local reads are on.";
         Clocks: "The clocks differed more than leases allow.";
         ImpossibleStart: "This start cannot occur in Raft.";
@@ -39,7 +39,7 @@ impl BrokenAssumption {
             broken.push(Self::WipedDisk(Several(unrepaired)));
         }
         if !config.raft.policy.is_correct() {
-            broken.push(Self::ChangedRule(config.raft.policy));
+            broken.push(Self::ChangedRule(RuleTitles(config.raft.policy)));
         }
         if (run.has_impossible_start)(config) {
             broken.push(Self::ImpossibleStart);

@@ -1,9 +1,9 @@
 //! The words of a cause.
 
-use flotilla_raft::{LogIndex, NodeId, Policy, Span, Term};
+use flotilla_raft::{LogIndex, NodeId, Span, Term};
 use flotilla_text::i18n::{Translated, catalogue};
 
-use super::{InWords, Several};
+use super::{InWords, RuleTitles, Several};
 use crate::sim::{ClientLetter, ClockRate, Probability, SpanRange};
 
 catalogue! {
@@ -61,7 +61,7 @@ catalogue! {
         FixedTimeouts: "The election timeouts are not random.";
         SessionTimeout(timeout: Span): "Sessions expire after {timeout}.";
         SnapshotAfter(count: u64): "Servers take a snapshot after each entry." | "Servers take a snapshot after {count} entries." for count;
-        ChangedRules(rules: Policy): "A rule is changed: {rules}.";
+        ChangedRules(rules: RuleTitles): "A rule is changed: {rules}.";
         StartingLogs: "The scenario sets the logs at the start.";
     }
 }

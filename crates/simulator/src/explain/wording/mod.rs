@@ -2,6 +2,7 @@
 
 mod added_line;
 mod causes;
+mod change_titles;
 mod clause;
 mod client_deed;
 mod disproof;
@@ -27,6 +28,7 @@ use std::fmt;
 
 pub use added_line::{AddedLine, Damage};
 pub use causes::CauseNote;
+pub use change_titles::{RuleTitles, change_title};
 pub use clause::{Clause, ClauseGroup};
 pub use client_deed::ClientDeed;
 pub use disproof::command_with_result;

@@ -70,7 +70,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     FixedTimeouts => [at.world.config().raft.election_timeout.low() == at.world.config().raft.election_timeout.high()],
     SessionTimeout(timeout) => [at.world.config().clients.session_timeout == timeout],
     SnapshotAfter(count) => [count > 0 && at.world.config().raft.snapshot_after == count],
-    ChangedRules(rules) => [!rules.is_correct() && rules.changes().all(|change| at.has_change(change))],
+    ChangedRules(rules) => [!rules.0.is_correct() && rules.0.changes().all(|change| at.has_change(change))],
     StartingLogs => [!at.world.config().start.is_empty()],
 });
 

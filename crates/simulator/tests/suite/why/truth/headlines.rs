@@ -242,7 +242,7 @@ claims_of!(Damage, DAMAGES, fn damage(at) {
 
 claims_of!(BrokenAssumption, ASSUMPTIONS, fn assumption(at) {
     WipedDisk(servers) => [each(servers.0, |server| ever!(at, Happening::Wiped(id) if id == server))],
-    ChangedRule(rules) => [!at.has_rafts_rules(), rules == at.world.config().raft.policy],
+    ChangedRule(rules) => [!at.has_rafts_rules(), rules.0 == at.world.config().raft.policy],
     LocalReads => [at.world.config().raft.reads == ReadMode::Local],
     Clocks => [
         at.world.config().raft.reads == ReadMode::Lease,
