@@ -200,12 +200,16 @@ fn EffectMarks(props: &EffectMarksProps) -> Html {
             label,
         ));
     }
-    for setting in &settings {
+    // The disks decide what the logs show, so their marks do not fold with the other settings.
+    let (of_disks, others): (Vec<_>, Vec<_>) = settings
+        .into_iter()
+        .partition(|setting| setting.table == "disk");
+    for &setting in of_disks.iter().chain(&others) {
         let label = texts.setting(setting, &props.config);
         marks.push((setting_mark(setting, &label, props), label));
     }
 
-    html! { <MarkRow {marks} settings={settings.len()} /> }
+    html! { <MarkRow {marks} settings={others.len()} /> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -8,10 +8,11 @@ use flotilla_simulator::sim::{LegEnd, RequestState};
 use flotilla_text::i18n::{Lang, width_in_letters};
 
 use super::frame::Frame;
+use super::label::wrapped;
 use super::layout::Curve;
 use super::marks::Brush;
 use super::sizes::LETTER_WIDTH;
-use super::stands::Stand;
+use super::stands::{Stand, StandForm};
 use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
@@ -26,7 +27,7 @@ impl Frame<'_> {
 
     fn belief(&self, brush: Brush, client: &ClientView, stand: &Stand) {
         let Brush { pen, sizes } = brush;
-        let middle = stand.middle.moved(0.0, 1.1 * sizes.text);
+        let middle = stand.screen(sizes).moved(0.0, 1.9 * sizes.text);
         let texts = ClientTexts::new(self.lang);
         let (long, short) = match (client.leader(), client.asks) {
             (Some(leader), _) => (texts.believes(&leader.to_string()), leader.to_string()),
@@ -34,7 +35,7 @@ impl Frame<'_> {
             (None, None) => (texts.knows_no_leader().to_owned(), "?".to_owned()),
         };
         let font = Font::Plain(sizes.text);
-        if stand.is_narrow {
+        if stand.form == StandForm::Narrow {
             brush.star(
                 middle.moved(-0.8 * sizes.text, 0.0),
                 0.045 * sizes.text,
@@ -47,7 +48,11 @@ impl Frame<'_> {
                 &pen.theme.ink,
             );
         } else {
-            pen.write(&long, middle, font, &pen.theme.ink);
+            let letters = (stand.size.0 / sizes.text / 0.5).ceil() as usize;
+            for (number, line) in wrapped(&long, letters).iter().enumerate() {
+                let at = middle.moved(0.0, 1.1 * sizes.text * number as f64);
+                pen.write(line, at, font, &pen.theme.ink);
+            }
         }
     }
 
@@ -182,7 +187,7 @@ pub(super) fn laptop(pen: &Pen, screen: Point, width: f64, unit: f64, fill: &str
 fn named_laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand, lang: Lang) {
     let theme = pen.theme;
     let text = sizes.text;
-    let screen = stand.middle.moved(0.0, -0.8 * text);
+    let screen = stand.screen(sizes);
     let (fill, ink) = if client.is_chosen {
         (&theme.ink, &theme.panel)
     } else {
@@ -191,12 +196,10 @@ fn named_laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand,
 
     let texts = ClientTexts::new(lang);
     let letter = client.letter.to_string();
-    let name = if stand.is_narrow {
-        letter
-    } else if client.is_proxy {
-        texts.proxy_label(&letter)
-    } else {
-        texts.label(&letter)
+    let name = match stand.form {
+        StandForm::Wide if client.is_proxy => texts.proxy_label(&letter),
+        StandForm::Wide | StandForm::Tall => texts.label(&letter),
+        StandForm::Narrow => letter,
     };
     let width = SCREEN.max(0.5 * width_in_letters(&name) as f64 + 0.7);
 

@@ -262,7 +262,7 @@ fn distance(server: NodeId, scene: &Scene, lang: Lang) -> Option<String> {
 }
 
 /// Breaks a text into lines of about so many letters.
-fn wrapped(text: &str, letters: usize) -> Vec<String> {
+pub(super) fn wrapped(text: &str, letters: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in line_pieces(text) {
         match lines.last_mut() {

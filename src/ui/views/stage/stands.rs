@@ -27,19 +27,56 @@ pub(super) struct Stand {
     /// The middle of the body and the line under it.
     pub middle: Point,
     pub size: (f64, f64),
-    /// The line has room only for a star and a name.
-    pub is_narrow: bool,
+    pub form: StandForm,
+}
+
+/// The room that a stand has for the client's name and its belief.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum StandForm {
+    Wide,
+    /// The belief takes two lines.
+    Tall,
+    /// Only a letter, and a star with the name of a server.
+    Narrow,
+}
+
+impl StandForm {
+    const ALL: [Self; 3] = [Self::Wide, Self::Tall, Self::Narrow];
+
+    /// The width and the height, at text size 1.
+    const fn size(self) -> (f64, f64) {
+        match self {
+            Self::Wide => (8.8, 3.3),
+            Self::Tall => (5.4, 4.4),
+            Self::Narrow => (2.8, 3.3),
+        }
+    }
+
+    /// A form that says less counts as so much distance, at text size 1.
+    const fn cost(self) -> f64 {
+        match self {
+            Self::Wide => 0.0,
+            Self::Tall => 4.0,
+            Self::Narrow => 24.0,
+        }
+    }
 }
 
 impl Stand {
-    fn new(beside: NodeId, middle: Point, is_narrow: bool, sizes: Sizes) -> Self {
-        let letters = if is_narrow { 2.8 } else { 8.8 };
+    fn new(beside: NodeId, middle: Point, form: StandForm, sizes: Sizes) -> Self {
+        let (width, height) = form.size();
         Self {
             beside,
             middle,
-            size: (letters * sizes.text, 3.3 * sizes.text),
-            is_narrow,
+            size: (width * sizes.text, height * sizes.text),
+            form,
         }
+    }
+
+    /// The middle of the laptop's screen.
+    pub fn screen(&self, sizes: Sizes) -> Point {
+        self.middle
+            .moved(0.0, 0.85 * sizes.text - self.size.1 / 2.0)
     }
 
     pub fn distance(&self, point: Point) -> f64 {
@@ -76,11 +113,11 @@ impl Layout {
             for distance in 0..DISTANCES {
                 let angle = TAU * f64::from(direction) / f64::from(DIRECTIONS);
                 let length = self.sizes.radius(1.0) + (2.0 + 0.8 * f64::from(distance)) * text;
-                for is_narrow in [false, true] {
+                for form in StandForm::ALL {
                     let stand = self.within_stage(Stand::new(
                         beside,
                         seat.polar(angle, length),
-                        is_narrow,
+                        form,
                         self.sizes,
                     ));
                     let cost = self.awkwardness(&stand, seat) + OVERLAP * self.covered(&stand);
@@ -130,7 +167,7 @@ impl Layout {
             + 2.0 * (1.3 * length - to_other).max(0.0)
             + 30.0 * text * (1.1 - self.outwardness(stand.middle)).max(0.0)
             + 2.0 * text * f64::from(is_behind_label)
-            + 14.0 * text * f64::from(stand.is_narrow)
+            + text * stand.form.cost()
     }
 
     /// The sum of its overlaps with the servers, their labels and buttons, and the other clients, in pixels.
