@@ -1477,7 +1477,7 @@ fn why_tells_what_no_headline_does() {
         ),
         (
             include_str!("../data/why/inherited-writes.toml"),
-            "S1 will not confirm x=1",
+            "S1 crashed without confirming x=1",
         ),
     ] {
         let folder = Folder::new().with("run.toml", scenario);

@@ -276,8 +276,8 @@ fn names_servers_that_know_of_commit() {
     });
     assert_eq!(
         elsewhere,
-        "This entry is committed, and S1 knows that. This server does not know yet, and will find out when it hears \
-         from a leader (§5.3)."
+        "This entry is committed, and S1 knows that. This server does not know yet. A follower learns of a commit \
+         from the leader (§5.3)."
     );
 }
 
@@ -292,7 +292,7 @@ fn explains_leader_stickiness_and_lease() {
     says(
         &run,
         vote,
-        "S2 refuses to vote for S3. S2 believes that S1 is still the leader (dissertation §4.2.3).",
+        "S2 refuses to vote for S3. S2 refused, because it had recently heard from the leader S1 (dissertation §4.2.3).",
     );
     let mut run = run_of(file("lease_promises"));
     let promised = until(&mut run, vote_of(3, 3), |answer| {
@@ -305,7 +305,7 @@ fn explains_leader_stickiness_and_lease() {
         )
     });
     assert!(
-        promised.ends_with("because a leader may hold a lease (dissertation §6.4.1)."),
+        promised.ends_with("while a leader might hold a lease (dissertation §6.4.1)."),
         "{promised}"
     );
 }
@@ -1845,5 +1845,5 @@ fn lost_replies_hide_a_commit_only_during_a_repair() {
         "{}",
         said(2, 1)
     );
-    assert!(said(3, 3).contains("will find out"), "{}", said(3, 3));
+    assert!(said(3, 3).contains("learns of a commit"), "{}", said(3, 3));
 }

@@ -173,20 +173,17 @@ fn late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
     };
 
     let voters = reach(candidate, why.world);
-    // Requests that wait for the candidate's own disk have met no link, and no other disk.
-    let awaited = if cause == MissingVotesCause::OwnDisk {
-        candidate.id().into()
-    } else {
-        voters.nodes()
-    };
-    let poll = MessageRoute::poll(candidate.id(), awaited, why.now())
+    let poll = MessageRoute::poll(candidate.id(), voters.nodes(), why.now())
         .within(candidate.raft().election_timeout.high());
-    let faults = BlamedFaults::on(why.run, poll);
-    let is_named = if cause == MissingVotesCause::OwnDisk {
-        faults.name(why)
-    } else {
-        blame::name_wait(why, faults, voters)
-    };
+    // Requests that wait for the candidate's own disk have met no link.
+    let faults = BlamedFaults::on(why.run, poll).only(|fault| {
+        cause != MissingVotesCause::OwnDisk
+            || !matches!(
+                fault.kind,
+                FaultKind::SlowLink(..) | FaultKind::LossyLink(..)
+            )
+    });
+    let is_named = blame::name_wait(why, faults, voters);
     if is_named
         && !why.has_said(|reason| matches!(reason, Reason::TooLate(..)))
         && let Some((wait, timeout)) = hopeless_wait(candidate, why.world)
@@ -345,7 +342,7 @@ pub(super) fn election(why: &mut Reasoner<'_>, server: NodeId) -> Option<Princip
     ) {
         late_votes(why, why.world.server(server)?);
     } else if !last.occasion.is_by_action() && last.followed.is_none() {
-        why.silently(|why| failed_election(why, server, last.term, last.reign.as_ref()));
+        why.without_delays(|why| failed_election(why, server, last.term, last.reign.as_ref()));
     }
     if !why
         .world

@@ -58,7 +58,9 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
             && reign.leader != server
         {
             let heartbeats = MessageRoute::one_way(reign.leader, server, Period::instant(at));
-            BlamedFaults::on(why.run, heartbeats).barriers().name(why);
+            BlamedFaults::on(why.run, heartbeats)
+                .only(|fault| matches!(fault.kind, FaultKind::Cut(..)))
+                .name(why);
         }
     }
     why.rest_on_request(request);

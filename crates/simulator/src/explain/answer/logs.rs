@@ -274,16 +274,17 @@ fn waited_for(
             .server(leader)
             .and_then(|leader| leader.log().get(index));
         let is_timed = entry.is_none_or(|entry| entry.configuration().is_none());
-        if why
-            .world
-            .server(leader)
-            .is_some_and(|leader| leader.raft().write_before_send)
-        {
-            awaited.insert(leader);
-        }
+        // A leader writes to its own disk while the entry travels.
+        let awaits_own_disk = awaited.contains(leader)
+            || why
+                .world
+                .server(leader)
+                .is_some_and(|leader| leader.raft().write_before_send);
+        awaited.insert(leader);
         let counted = MessageRoute::poll(leader, awaited, period).answered_by(copies.nodes());
-        let delays =
-            BlamedFaults::on(why.run, if is_timed { counted.timed() } else { counted }).delays();
+        let delays = BlamedFaults::on(why.run, if is_timed { counted.timed() } else { counted })
+            .delays()
+            .only(|fault| awaits_own_disk || fault.kind != FaultKind::SlowDisk(leader));
         if is_timed && !delays.is_empty() {
             why.say(Reason::CommitTook(InWords(period.end.since(period.start))));
         }

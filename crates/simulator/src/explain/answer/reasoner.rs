@@ -162,6 +162,22 @@ impl<'a> Reasoner<'a> {
         result
     }
 
+    /// Like `silently`, but also leaves out the slow and lossy links and the slow disks. They seldom decide an earlier event.
+    pub fn without_delays<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
+        use CauseNote::{LossyLink, LossyNetwork, SlowDisk, SlowLink, SlowNetwork};
+        let known = self.found.causes.len();
+        let result = self.silently(follow);
+        let mut new = self.found.causes.split_off(known);
+        new.retain(|cause| {
+            !matches!(
+                cause.note,
+                SlowNetwork(_) | SlowLink(..) | SlowDisk(..) | LossyNetwork(_) | LossyLink(..)
+            )
+        });
+        self.found.causes.extend(new);
+        result
+    }
+
     /// Keeps the causes, and those reasons that name a fault.
     pub fn only_faults<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
         let said = self.found.reasons.len();

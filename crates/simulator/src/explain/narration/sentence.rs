@@ -178,6 +178,7 @@ impl Sentence {
                 | Self::Added(
                     AddedLine::RejectsConflict(..)
                         | AddedLine::RejectsWrite(..)
+                        | AddedLine::RejectsEarly(..)
                         | AddedLine::Repaired(..)
                         | AddedLine::ChangesDropped(..)
                         | AddedLine::CommitsInherited(..)

@@ -210,13 +210,13 @@ pub(super) fn of_deposer(world: &World, witness: &Witness) -> Vec<Unrest> {
 
 /// The links and disks that are too slow for an election, unless all links are. Then no part is to blame.
 pub(super) fn slow_parts(world: &World) -> Vec<Unrest> {
-    let all = voters(world);
+    let all = world.configuration().electorate();
     if servers(world, all).all(|server| slow_peers(world, server, all).len() + 1 == all.len()) {
         return Vec::new();
     }
 
-    let mut causes = exceptionally_slow_links(world, all);
-    causes.extend(exceptionally_slow_disks(world, all));
+    let mut causes = exceptionally_slow_links(world, voters(world));
+    causes.extend(exceptionally_slow_disks(world, voters(world)));
     causes
 }
 

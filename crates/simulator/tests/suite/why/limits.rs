@@ -156,11 +156,24 @@ fn names_link_on_which_leader_is_not_heard() {
 #[test]
 fn unjudged_liveness_is_not_said_to_hold() {
     for within in ["50ms", "100ms"] {
-        let run = super::steps(&format!(
+        let mut run = super::steps(&format!(
             "nodes = 3\nuntil = '1s'\nstep = [{{ crash = ['S2', 'S3'] }},
              {{ at = '900ms', expect = {{ violates = 'liveness', within = '{within}' }} }}]"
         ));
+        run.run_to_end();
         let failure = format!("{:?}", run.failures());
         assert!(failure.contains("but it was not judged"), "{failure}");
     }
+}
+
+#[test]
+fn an_empty_restart_names_the_latest_wipe() {
+    let text = include_str!("../../../../../tests/data/why/second-wipe.toml");
+    let mut run = test_support::run_of(test_support::scenario(text));
+    run.run_to(test_support::at_millis(920));
+
+    let question = run.narration().question.clone().unwrap();
+    let causes = run.answer(question).causes;
+    let steps = Vec::from_iter(causes.iter().filter_map(|cause| cause.step()));
+    assert_eq!(steps, [5, 6, 7]);
 }

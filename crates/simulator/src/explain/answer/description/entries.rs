@@ -400,7 +400,13 @@ pub(super) fn awaited_copies(
             index,
         );
     }
-    to.say_present_faults(leader, stopped.union(missing.hung));
+    let mut hung = missing.hung;
+    for reason in &to.reasons {
+        if let Reason::DisksHang(named) = reason {
+            hung = hung.difference(named.0);
+        }
+    }
+    to.say_present_faults(leader, stopped.union(hung));
 }
 
 fn own_copy(missing: MissingCopies, to: &mut Description<'_>) {

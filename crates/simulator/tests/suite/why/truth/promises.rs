@@ -72,7 +72,7 @@ const RULES: &[&str] = &[
 
 /// Demands that a text with "never" or "will" is in one of these lists.
 pub fn demand_check(kind: &'static str, text: &str, run: &Run, verdicts: &mut Verdicts) {
-    let mut words = text.split(|letter: char| !letter.is_alphabetic());
+    let mut words = text.split(|letter: char| !letter.is_alphabetic() && letter != '-');
     let is_lasting = words.any(|word| matches!(word, "never" | "will" | "Never" | "Will"));
     let is_listed = [PROMISES, FORECASTS, RULES]
         .iter()

@@ -48,6 +48,7 @@ const RARE_STATES: &[&str] = &[
     "{ at = '1s', manual_timeouts = true }, { crash = 'S1' }, { put = { key = 'x', value = '1' } }]
      proxy = { detect_down = true, retries = 1 }",
     "{ at = '1s', link = { from = 'S1', to = 'S3', loss = 1.0 } }]\nraft = { pre_vote = true }",
+    "{ at = '1s', cut = { from = 'S3', to = 'S1' } }]",
     "]\nraft = { heartbeat = '400ms' }",
     "{ at = '100ms', link = { from = ['S1', 'S2'], to = 'S3', loss = 0.98 } }]",
     "{ at = '1s', crash = 'S1' }, { at = '1020ms', timer = { node = 'S2', lasts = '100ms' } }, { timer = { node = 'S3', lasts = '100ms' } }]",
