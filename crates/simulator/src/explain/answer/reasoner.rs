@@ -13,7 +13,7 @@ use crate::explain::observed::{
 use crate::explain::wording::{
     CauseNote, Clause, ClientDeed, InWords, LinkDirection, Principle, Reason, RuleTitles,
 };
-use crate::sim::{Happening, Server, World};
+use crate::sim::{Happening, Probability, Server, World};
 
 /// A chain shows every action, fault and setting. What the servers made of them fills the list up to this length.
 const CAUSES_SHOWN: usize = 6;
@@ -168,11 +168,11 @@ impl<'a> Reasoner<'a> {
         let known = self.found.causes.len();
         let result = self.silently(follow);
         let mut new = self.found.causes.split_off(known);
-        new.retain(|cause| {
-            !matches!(
-                cause.note,
-                SlowNetwork(_) | SlowLink(..) | SlowDisk(..) | LossyNetwork(_) | LossyLink(..)
-            )
+        new.retain(|cause| match cause.note {
+            // A link that loses everything is as good as cut.
+            LossyNetwork(loss) | LossyLink(_, _, loss) => loss.0.numerator() == Probability::ONE,
+            SlowNetwork(_) | SlowLink(..) | SlowDisk(..) => false,
+            _ => true,
         });
         self.found.causes.extend(new);
         result

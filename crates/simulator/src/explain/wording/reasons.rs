@@ -515,10 +515,9 @@ catalogue! {
         AreInFlight(messages: Awaited): "{messages} is on its way." | "{messages} are on their way." for messages;
         WaitAtPaused(messages: Awaited):
             "{messages} has arrived, but its receiver is paused." | "{messages} have arrived, but wait at a paused server." for messages;
-        WereLost(messages: Awaited): "{messages} was lost in the network." | "{messages} were lost in the network." for messages;
+        WereLost(messages: Awaited): "{messages} was lost." | "{messages} were lost." for messages;
         MetCut(messages: Awaited): "{messages} met a cut link." | "{messages} met cut links." for messages;
         MetCrash(messages: Awaited): "{messages} found its receiver down." | "{messages} found their receivers down." for messages;
-        SenderCrashed(messages: Awaited): "{messages} was lost when its sender crashed." | "{messages} were lost when their senders crashed." for messages;
         WereDropped(messages: Awaited): "{messages} was dropped on purpose." | "{messages} were dropped on purpose." for messages;
         GotNoUsefulReply(messages: Awaited):
             "{messages} has arrived, but has brought no confirmation." | "{messages} have arrived, but have brought no confirmation." for messages;

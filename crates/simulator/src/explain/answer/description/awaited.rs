@@ -38,10 +38,9 @@ pub(crate) fn awaited_replies(
             MessageFate::WaitsForDisk => Reason::WaitForDisk(messages),
             MessageFate::InFlight => Reason::AreInFlight(messages),
             MessageFate::WaitsAtPaused => Reason::WaitAtPaused(messages),
-            MessageFate::Lost(LossCause::Loss) => Reason::WereLost(messages),
+            MessageFate::Lost(LossCause::Loss | LossCause::Unsent) => Reason::WereLost(messages),
             MessageFate::Lost(LossCause::Cut) => Reason::MetCut(messages),
             MessageFate::Lost(LossCause::Down) => Reason::MetCrash(messages),
-            MessageFate::Lost(LossCause::Unsent) => Reason::SenderCrashed(messages),
             MessageFate::Lost(LossCause::Dropped) => Reason::WereDropped(messages),
             MessageFate::Arrived => Reason::GotNoUsefulReply(messages),
         });

@@ -466,12 +466,11 @@ claims_of!(Reason, REASONS, fn reason(at) {
     AreInFlight(messages) => [exchanges::each_way(messages, |from, to| at.world.flights().any(|flight| (flight.head().from, flight.head().to) == (from, to)))],
     WaitAtPaused(messages) => [exchanges::each_way(messages, |from, to| at.server(to).is_paused()
         && at.world.messages().any(|flight| (flight.head().from, flight.head().to) == (from, to) && flight.arrives() <= at.world.now()))],
-    WereLost(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Loss))],
+    WereLost(messages) => [[LossCause::Loss, LossCause::Unsent].into_iter().any(|cause| exchanges::ended_last(at, messages, Some(cause)))],
     MetCut(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Cut))],
     MetCrash(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Down))],
     WereDropped(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Dropped))],
     GotNoUsefulReply(messages) => [exchanges::ended_last(at, messages, None)],
-    SenderCrashed(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Unsent))],
     IsNoMember(server) => [configurations(at).any(|members| !members.voters().is_empty() && !members.members().contains(server))],
     AreCutOff(server, others) => [each(others.0, |other| is_apart(at.world, server, other))],
     LinksAreCut(links) => [each_link(links, |from, to| is_cut(at.world, from, to) && !is_cut(at.world, to, from))],
