@@ -121,7 +121,7 @@ at = "2020ms"
 crash = "S5"
 "#,
     );
-    let words = ["removes", "committed", "refuses"];
+    let words = ["removes", "committed", "also commits", "refuses"];
     told.retain(|line| {
         words.iter().any(|word| line.contains(word)) && !line.contains("from the leader")
     });
@@ -150,7 +150,7 @@ fn narrates_commit_of_earlier_leaders_entries() {
         "../../../../course/lessons/behind-an-old-entry.toml"
     ));
     let committed: Vec<_> = { told.iter() }
-        .filter(|line| line.contains("committed"))
+        .filter(|line| line.contains("committed") || line.contains("also commits"))
         .collect();
     assert_eq!(
         committed,
