@@ -5,6 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::ui::widgets::dom;
 use crate::ui::widgets::text::{Decimal, Lang};
 
 /// The number field in which the event happened.
@@ -22,12 +23,15 @@ pub(super) fn select_on_focus(event: FocusEvent) {
 
 /// The click that brings the focus would put the caret in place of the selection.
 pub(super) fn focus_without_caret(event: MouseEvent) {
+    // In a window without the focus, nothing matches `:focus`, and no `focusin` comes.
+    let focused = dom::document().and_then(|document| document.active_element());
     if let Some(field) = field_of(&event)
-        && field.matches(":focus") == Ok(false)
+        && !field.is_same_node(focused.as_deref())
     {
         event.prevent_default();
         // A field that cannot take the focus leaves it where it is.
         let _ = field.focus();
+        field.select();
     }
 }
 
