@@ -22,7 +22,6 @@ catalogue! {
 
         /// "It" is the winner.
         IsFirst: "Its timer ends first.";
-        DrawsFirst: "It would draw a new timeout, and then time out first.";
         AsksAlready: "It is already asking for votes.";
         Beats(count: usize, rivals: Several): "It would get {count} votes, and beat {rivals}.";
         EarlierIsOutdated(server: NodeId): "{server} would time out earlier, but its log is behind.";
@@ -30,6 +29,7 @@ catalogue! {
         /// "Its" means the leader's.
         HeartbeatsInTime: "Its heartbeats would reset the timers in time.";
         PreVoteFails(server: NodeId): "{server} would time out, but get too few PreVotes.";
+        AsksInVain(server: NodeId): "{server} would ask for votes in vain.";
         TermHasLeader(server: NodeId, term: Term): "{server} would start an election for term {term}, which already has a leader.";
         Tie(candidates: Several, count: usize, needed: usize):
             "{candidates} would each vote for themselves, and {needed} votes are needed." |
@@ -122,7 +122,8 @@ impl Trial {
 
     fn reason_for_stay(&self) -> Option<RaceLine> {
         if let Some(election) = self.elections.subject() {
-            return reason_for_failure(&self.elections.ballot(election));
+            let ballot = self.elections.ballot(election);
+            return Some(RaceLine::AsksInVain(ballot.candidates.first()?.id));
         }
         if let Some((server, term)) = self.straggler {
             return Some(RaceLine::TermHasLeader(server, term));
@@ -149,11 +150,11 @@ impl Trial {
         }
 
         let first = *self.timed_out.first()?;
-        Some(if first == winner && self.ran_out.contains(winner) {
-            RaceLine::IsFirst
-        } else if first == winner {
-            RaceLine::DrawsFirst
-        } else if self.outdated.contains(first) {
+        if first == winner {
+            // After a reset, its present bar says nothing.
+            return self.ran_out.contains(winner).then_some(RaceLine::IsFirst);
+        }
+        Some(if self.outdated.contains(first) {
             RaceLine::EarlierIsOutdated(first)
         } else {
             RaceLine::EarlierFails(first)

@@ -204,10 +204,6 @@ impl ContinuedRun {
                 self.asks_first(id)
                     .is_some_and(|at| Some(at) == first_end(id))
             }),
-            RaceLine::DrawsFirst => winner.is_some_and(|id| {
-                self.asks_first(id)
-                    .is_some_and(|at| Some(at) != first_end(id))
-            }),
             RaceLine::AsksAlready => winner.is_some_and(|id| {
                 let state = server(self.first(), id).hard_state();
                 (state.current_term, state.voted_for) == (term, Some(id))
@@ -226,6 +222,10 @@ impl ContinuedRun {
                 self.asks_first(id).is_some()
                     && own.all(|(_, rule, _)| matches!(rule, Rule::StartPreVote { .. }))
             }
+            RaceLine::AsksInVain(id) => self.foreseen().any(|world| {
+                let term = term_of(server(world, id));
+                self.candidates(term).contains(id) && self.is_lost(term)
+            }),
             RaceLine::TermHasLeader(id, term) => self.attempts().any(|(of, rule, world)| {
                 let leaders = those(world, |one| one.is_leader() && term_of(one) == term);
                 (of, rule) == (id, Rule::StartElection { term }) && !leaders.is_empty()
@@ -254,15 +254,7 @@ impl ContinuedRun {
 
     /// Returns the names of the lines that it has checked.
     fn check(&self, foreseen: &RaceResult, conclusion: Option<RaceLine>, seed: u64) -> Vec<String> {
-        // Where the leader stays, a reason is about the first term in which a server stands against it.
-        let leaders_term = self
-            .first()
-            .leader()
-            .map(|id| term_of(server(self.first(), id)));
-        let terms = match foreseen.term {
-            Some(term) => term.0..=term.0,
-            None => leaders_term.unwrap_or_default().0..=50,
-        };
+        let term = foreseen.term.unwrap_or_default();
         let winner = match foreseen.outcome {
             RaceOutcome::Wins(winner) => Some(winner),
             _ => None,
@@ -271,9 +263,8 @@ impl ContinuedRun {
         let lines = [&foreseen.verdict].into_iter();
         let lines = Vec::from_iter(lines.chain(&foreseen.reason).chain(&conclusion));
         for line in &lines {
-            let mut terms = terms.clone().map(Term);
             assert!(
-                terms.any(|term| self.bears_out(line, term, winner)),
+                self.bears_out(line, term, winner),
                 "seed {seed}: {line} {foreseen:?}"
             );
         }
@@ -390,11 +381,22 @@ fn forecast_comes_true() {
         checked.extend(run.check(&foreseen, conclusion, seed));
     }
 
-    let all = "Wins Deposes Stays NobodyWins DeposedInVain NoEnd IsFirst DrawsFirst AsksAlready Beats EarlierIsOutdated \
-        EarlierFails HeartbeatsInTime PreVoteFails TermHasLeader Tie Split Outdated VotesLate TooFewVotes NeverWins StepDecides";
+    let all = "Wins Deposes Stays NobodyWins DeposedInVain NoEnd IsFirst AsksAlready Beats \
+        EarlierFails HeartbeatsInTime PreVoteFails AsksInVain TermHasLeader Tie Split Outdated VotesLate TooFewVotes NeverWins StepDecides";
     let mut unchecked = all.split_whitespace().collect::<Vec<_>>();
     unchecked.retain(|name| !checked.contains(*name));
     assert!(unchecked.is_empty(), "no run says {unchecked:?}");
+}
+
+#[test]
+fn pre_vote_keeps_an_outdated_server_out_of_the_election() {
+    let scenario = "raft.pre_vote = true\nstep = [{ timeout = 'S2' }, { at = '500ms', crash = 'S1' }, \
+        { put = { key = 'x', value = '1', node = 'S2' } }, { at = '1s', crash = 'S2' }, { at = '1020ms', restart = 'S1' }, \
+        { timer = { node = 'S1', lasts = '10ms' } }]";
+    let session = paused_at(scenario, 1_021);
+    let foreseen = result(&session);
+    assert_eq!(foreseen.reason, Some(RaceLine::EarlierIsOutdated(node(1))));
+    ContinuedRun::new(copy(&session), foreseen.until).check(&foreseen, None, 1);
 }
 
 #[test]
