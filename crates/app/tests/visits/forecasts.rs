@@ -390,7 +390,7 @@ fn forecast_comes_true() {
 
 #[test]
 fn pre_vote_keeps_an_outdated_server_out_of_the_election() {
-    let scenario = "raft.pre_vote = true\nstep = [{ timeout = 'S2' }, { at = '500ms', crash = 'S1' }, \
+    let scenario = "nodes = 3\nraft.pre_vote = true\nstep = [{ timeout = 'S2' }, { at = '500ms', crash = 'S1' }, \
         { put = { key = 'x', value = '1', node = 'S2' } }, { at = '1s', crash = 'S2' }, { at = '1020ms', restart = 'S1' }, \
         { timer = { node = 'S1', lasts = '10ms' } }]";
     let session = paused_at(scenario, 1_021);
