@@ -79,6 +79,8 @@ jobs:
         with:
           cache-on-failure: true
       - run: cargo test --workspace --locked --no-fail-fast
+        env:
+          FLOTILLA_ALL_TESTS: 1
 
   library:
     name: Released types

@@ -437,7 +437,9 @@ fn every_student_gets_own_grade_and_nothing_else_changes() {
         assignment: scenario(ASSIGNMENT),
         made: BTreeMap::new(),
     };
-    let count = std::env::var("CLASSES").map_or(40, |count| count.parse().expect("a number"));
+    let count = std::env::var("CLASSES").map_or(test_support::seeds(40), |count| {
+        count.parse().expect("a number")
+    });
     for seed in 0..count {
         let form = seed % 5;
         let mut class = Class::new(seed, form > 0, &mut links);

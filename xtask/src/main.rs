@@ -27,9 +27,10 @@ mod workflows;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use clap::{Parser, Subcommand};
 use cores::Cores;
+use plan::Scope;
 use process::{command, output, run};
 use stages::Stage;
 
@@ -66,11 +67,14 @@ enum Command {
     /// Finish what trunk has built; trunk itself runs this.
     #[command(hide = true)]
     Finish,
-    /// Run every check, stage by stage, up to the first that fails.
+    /// Run the checks of every day, stage by stage, up to the first that fails.
     ///
     /// This installs the tools it can, and lists the checks that lack a program. If the variable CI is set, a missing
     /// program is an error. CHROMIUM and FIREFOX choose the browsers.
     Test {
+        /// Run every check, with all seeds and in all browsers.
+        #[arg(long)]
+        all: bool,
         /// Run only this stage; may be given several times.
         #[arg(long, value_name = "STAGE", value_enum)]
         only: Vec<Stage>,
@@ -90,7 +94,7 @@ fn main() -> ExitCode {
         Command::Course => update_course(),
         Command::Prepare => prepare(),
         Command::Finish => site::finish(),
-        Command::Test { only, from } => stages::run_all(Stage::select(&only, from)),
+        Command::Test { all, only, from } => test(all, &only, from),
     };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
@@ -99,6 +103,15 @@ fn main() -> ExitCode {
             ExitCode::FAILURE
         }
     }
+}
+
+fn test(all: bool, only: &[Stage], from: Option<Stage>) -> Result<()> {
+    ensure!(
+        all || !only.contains(&Stage::Wasm),
+        "the stage wasm runs only with `--all`; add that option"
+    );
+    let scope = if all { Scope::All } else { Scope::Everyday };
+    stages::run_all(Stage::select(only, from), scope)
 }
 
 fn prepare() -> Result<()> {

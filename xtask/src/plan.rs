@@ -1,4 +1,4 @@
-//! Decides which checks of `cargo xtask test` can run on this machine, and names the others.
+//! Decides which checks of `cargo xtask test` are wanted and can run on this machine, and names the others.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -9,6 +9,26 @@ use crate::packages::{self, System};
 use crate::programs::Program::{self, *};
 use crate::programs::{self, Installed};
 use crate::stages::Stage;
+
+/// How much `cargo xtask test` checks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    /// Fewer seeds, the walks of `EVERYDAY_WALKS`, and only checks that need no more than Node.js and Chromium.
+    Everyday,
+    All,
+}
+
+impl Scope {
+    fn includes(self, check: &Check) -> bool {
+        let is_common = |program| matches!(program, Node | Chromium);
+        self == Self::All || check.needs.iter().copied().all(is_common)
+    }
+}
+
+/// Files in `tests/e2e` with the main tasks of each place. `colours` needs no browser.
+const EVERYDAY_WALKS: &[&str] = &[
+    "cluster", "colours", "exam", "lecture", "own-raft", "rules", "tour", "why",
+];
 
 /// A part of a stage that needs more than Rust's tools.
 pub struct Check {
@@ -73,6 +93,7 @@ const CHECKS: &[Check] = &[
 
 pub struct Plan {
     pub stages: Vec<Stage>,
+    pub scope: Scope,
     installed: Installed,
     system: System,
     is_root: bool,
@@ -80,9 +101,10 @@ pub struct Plan {
 
 impl Plan {
     /// Looks for the programs of these stages. For root, it installs the missing ones if it can.
-    pub fn prepare(stages: Vec<Stage>) -> Result<Self> {
+    pub fn prepare(stages: Vec<Stage>, scope: Scope) -> Result<Self> {
         let mut plan = Self {
             stages,
+            scope,
             installed: Installed::new(),
             system: System::current(),
             is_root: packages::is_root(),
@@ -115,7 +137,7 @@ impl Plan {
     }
 
     pub fn can_run(&self, check: &Check) -> bool {
-        check.needs.iter().all(|&program| self.has(program))
+        self.scope.includes(check) && self.lacked_by(check).next().is_none()
     }
 
     /// `true` if the stage is selected, and at least one of its checks can run.
@@ -130,23 +152,29 @@ impl Plan {
 
     /// Takes the name of a file in `tests/e2e`.
     pub fn runs_e2e_file(&self, file: &str) -> bool {
-        match file.strip_suffix(".test.mjs") {
-            Some("colours") => self.can_run(&COLOURS),
-            Some("firefox") => self.can_run(&IN_FIREFOX),
-            Some("webkit") => self.can_run(&IN_WEBKIT),
-            Some(_) => self.can_run(&IN_CHROMIUM),
-            None => false,
-        }
+        let Some(name) = file.strip_suffix(".test.mjs") else {
+            return false;
+        };
+        let check = match name {
+            "colours" => &COLOURS,
+            "firefox" => &IN_FIREFOX,
+            "webkit" => &IN_WEBKIT,
+            _ => &IN_CHROMIUM,
+        };
+        self.can_run(check) && (self.scope == Scope::All || EVERYDAY_WALKS.contains(&name))
     }
 
     pub fn skipped_native_tests(&self) -> impl Iterator<Item = &str> {
-        self.left_out().filter_map(|check| check.native_tests)
+        let skipped = CHECKS.iter().filter(|check| !self.can_run(check));
+        skipped.filter_map(|check| check.native_tests)
     }
 
+    /// The checks that are wanted, but lack a program.
     fn left_out(&self) -> impl Iterator<Item = &Check> {
         CHECKS
             .iter()
-            .filter(|check| self.stages.contains(&check.stage) && !self.can_run(check))
+            .filter(|check| self.stages.contains(&check.stage) && self.scope.includes(check))
+            .filter(|check| !self.can_run(check))
     }
 
     fn lacked_by(&self, check: &Check) -> impl Iterator<Item = Program> {
@@ -184,6 +212,8 @@ impl Plan {
     pub fn verdict(&self) -> &'static str {
         if self.left_out().next().is_some() {
             "No check failed, but this run is incomplete."
+        } else if self.scope == Scope::Everyday {
+            "No check failed. `--all` adds the other seeds and walks, the stage wasm, and the checks that need more than Rust, Node.js and Chromium."
         } else if self.stages == Stage::select(&[], None) {
             "All checks passed."
         } else {
@@ -193,23 +223,78 @@ impl Plan {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn plan_without(missing: &[Program], only: &[Stage]) -> Plan {
+impl Plan {
+    /// The plan for a machine that has all programs but the `missing` ones.
+    pub fn without(missing: &[Program], only: &[Stage], scope: Scope) -> Self {
         let needed = CHECKS.iter().flat_map(|check| check.needs);
         let installed = needed.filter(|program| !missing.contains(program));
-        Plan {
+        Self {
             stages: Stage::select(only, None),
+            scope,
             installed: installed.map(|&program| (program, "a".into())).collect(),
             system: System::MacOs,
             is_root: false,
         }
     }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_day_needs_only_node_and_chromium() {
+        let others = [
+            Git,
+            Curl,
+            Go,
+            Python,
+            Java,
+            ChromeDriver,
+            Firefox,
+            WebKit,
+            Librsvg,
+        ];
+        for missing in [&others[..], &[]] {
+            let plan = Plan::without(missing, &[], Scope::Everyday);
+
+            assert_eq!(plan.omissions(), None);
+            assert!(plan.verdict().contains("`--all` adds"));
+            for &stage in &plan.stages {
+                assert_eq!(plan.runs(stage), stage != Stage::Wasm, "{stage:?}");
+            }
+            assert!(plan.can_run(&ESLINT) && !plan.can_run(&GO_LINTS));
+            assert!(
+                plan.skipped_native_tests()
+                    .any(|filter| filter == "recorder::")
+            );
+            assert!(!plan.runs_e2e_file("firefox.test.mjs"));
+            assert!(!plan.runs_e2e_file("published.test.mjs"));
+        }
+    }
+
+    #[test]
+    fn every_day_is_incomplete_without_chromium() {
+        let plan = Plan::without(&[Chromium], &[], Scope::Everyday);
+
+        assert_eq!(plan.missing(), [Chromium]);
+        assert!(plan.verdict().contains("incomplete"));
+    }
+
+    #[test]
+    fn walks_of_every_day_exist_and_run() {
+        let plan = Plan::without(&[], &[], Scope::Everyday);
+        for name in EVERYDAY_WALKS {
+            let file = format!("{name}.test.mjs");
+
+            assert!(crate::process::e2e().join(&file).is_file(), "{file}");
+            assert!(plan.runs_e2e_file(&file), "{file}");
+        }
+    }
 
     #[test]
     fn nothing_is_left_out_with_all_programs() {
-        let plan = plan_without(&[], &[]);
+        let plan = Plan::without(&[], &[], Scope::All);
 
         assert!(plan.stages.iter().all(|&stage| plan.runs(stage)));
         assert_eq!(plan.skipped_native_tests().count(), 0);
@@ -220,7 +305,7 @@ mod tests {
     #[test]
     fn any_missing_program_makes_the_run_incomplete() {
         for &program in CHECKS.iter().flat_map(|check| check.needs) {
-            let plan = plan_without(&[program], &[]);
+            let plan = Plan::without(&[program], &[], Scope::All);
 
             assert!(
                 plan.omissions()
@@ -232,7 +317,7 @@ mod tests {
 
     #[test]
     fn other_checks_run_without_chromium_and_java() {
-        let plan = plan_without(&[Chromium, Java], &[]);
+        let plan = Plan::without(&[Chromium, Java], &[], Scope::All);
 
         assert!(!plan.runs(Stage::Wasm));
         assert!(plan.runs(Stage::E2e));
@@ -243,7 +328,7 @@ mod tests {
 
     #[test]
     fn stage_does_not_miss_the_programs_of_another() {
-        let plan = plan_without(&[Firefox], &[Stage::Native]);
+        let plan = Plan::without(&[Firefox], &[Stage::Native], Scope::All);
 
         assert_eq!(plan.omissions(), None);
         assert_eq!(plan.verdict(), "The selected stages passed.");

@@ -12,10 +12,13 @@ use serde_json::json;
 use tempfile::TempDir;
 
 use crate::cores::Cores;
-use crate::plan::{ESLINT, GO_LINTS, Plan};
+use crate::plan::{ESLINT, GO_LINTS, Plan, Scope};
 use crate::process::{command, e2e, output, root, run, target_dir};
 use crate::programs::{self, Program};
 use crate::{page, tools};
+
+/// With this variable, the native tests use all their seeds, and a test that lacks a language fails.
+const ALL_TESTS: &str = "FLOTILLA_ALL_TESTS";
 
 /// In running order: the quickest to fail comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, ValueEnum)]
@@ -26,11 +29,11 @@ pub enum Stage {
     Lint,
     /// The tests of the core, the simulator and the command line.
     Native,
-    /// The unit tests of the page and the test of determinism, in Chromium.
+    /// The unit tests of the page and the test of determinism, in Chromium. Only with `--all`.
     Wasm,
     /// The site is built as it is published.
     Build,
-    /// The built site, used as a person uses it, in Chromium, Firefox and WebKit.
+    /// The built site, used as a person uses it, in Chromium. With `--all`, also in Firefox and WebKit.
     E2e,
 }
 
@@ -97,7 +100,9 @@ const ROUNDS: &[Round] = &[
         page: &[],
     },
     Round {
-        native: &[(Stage::Native, "native", native)],
+        native: &[(Stage::Native, "native", |plan, cores| {
+            run(&mut native_tests(plan, cores))
+        })],
         page: &[
             (Stage::Wasm, "wasm", wasm),
             (Stage::Build, "build", |_, cores| page::build(cores)),
@@ -107,11 +112,11 @@ const ROUNDS: &[Round] = &[
 ];
 
 /// Provides the tools of all stages, runs the stages until one fails, and prints a summary.
-pub fn run_all(stages: Vec<Stage>) -> Result<()> {
+pub fn run_all(stages: Vec<Stage>, scope: Scope) -> Result<()> {
     let start = Instant::now();
 
     println!("=== tools ===");
-    let plan = Plan::prepare(stages)?;
+    let plan = Plan::prepare(stages, scope)?;
     if let Some(omissions) = plan.omissions() {
         println!("{omissions}");
         ensure!(
@@ -267,15 +272,18 @@ fn compile_native(cores: Cores) -> Result<()> {
     run(cores.cargo().args(["test", "--workspace", "--no-run"]))
 }
 
-fn native(plan: &Plan, cores: Cores) -> Result<()> {
+fn native_tests(plan: &Plan, cores: Cores) -> Command {
     let mut cargo = cores.cargo();
     cargo.args(["test", "--workspace", "--", "--include-ignored"]);
     for filter in plan.skipped_native_tests() {
         cargo.args(["--skip", filter]);
     }
 
-    // Any other test that lacks a language fails, where plain `cargo test` would skip it.
-    run(cargo.env("FLOTILLA_ALL_TESTS", "1"))
+    match plan.scope {
+        Scope::Everyday => cargo.env_remove(ALL_TESTS),
+        Scope::All => cargo.env(ALL_TESTS, "1"),
+    };
+    cargo
 }
 
 fn wasm(plan: &Plan, cores: Cores) -> Result<()> {
@@ -336,4 +344,57 @@ fn e2e_files(plan: &Plan) -> Result<Vec<String>> {
     files.retain(|file| plan.runs_e2e_file(file));
     files.sort();
     Ok(files)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::ffi::OsStr;
+
+    use super::*;
+
+    fn switch_of(scope: Scope) -> Option<String> {
+        let cargo = native_tests(&Plan::without(&[], &[], scope), Cores::All);
+        let (_, value) = cargo.get_envs().find(|&(name, _)| name == ALL_TESTS)?;
+        value.and_then(OsStr::to_str).map(str::to_owned)
+    }
+
+    #[test]
+    fn only_all_switches_on_all_seeds() {
+        assert_eq!(switch_of(Scope::All).as_deref(), Some("1"));
+        assert_eq!(switch_of(Scope::Everyday), None);
+
+        let reader = include_str!("../../crates/test-support/src/seeds.rs");
+        assert!(reader.contains(&format!("var_os(\"{ALL_TESTS}\")")));
+    }
+
+    #[test]
+    fn all_skips_no_native_test() {
+        let cargo = native_tests(&Plan::without(&[], &[], Scope::All), Cores::All);
+
+        assert!(
+            cargo
+                .get_args()
+                .eq(["test", "--workspace", "--", "--include-ignored"])
+        );
+    }
+
+    #[test]
+    fn all_runs_every_file_of_walks() -> Result<()> {
+        let files = e2e_files(&Plan::without(&[], &[], Scope::All))?;
+
+        for entry in fs::read_dir(e2e())? {
+            let file = entry?.file_name().display().to_string();
+            assert_eq!(files.contains(&file), file.ends_with(".test.mjs"), "{file}");
+        }
+        Ok(())
+    }
+
+    /// An empty list of files would run all of them.
+    #[test]
+    fn every_day_has_a_file_even_without_chromium() -> Result<()> {
+        let plan = Plan::without(&[Program::Chromium], &[], Scope::Everyday);
+
+        assert_eq!(e2e_files(&plan)?, ["colours.test.mjs"]);
+        Ok(())
+    }
 }

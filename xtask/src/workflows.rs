@@ -42,6 +42,17 @@ fn trunk_watches_only_folders_with_sources() {
 }
 
 #[test]
+fn ci_runs_all_tests() {
+    let script = include_str!("../../.ci/run");
+    assert!(script.contains("\nexec cargo xtask test --all \"$@\""));
+
+    // Windows and macOS call Cargo directly.
+    let workflow = include_str!("../../.github/workflows/test.yml");
+    assert!(workflow.contains("- run: .ci/run "));
+    assert!(workflow.contains("--no-fail-fast\n        env:\n          FLOTILLA_ALL_TESTS: 1\n"));
+}
+
+#[test]
 fn every_stage_has_a_job() {
     let workflow = include_str!("../../.github/workflows/test.yml");
     for stage in crate::stages::Stage::select(&[], None) {

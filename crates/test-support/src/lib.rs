@@ -1,7 +1,8 @@
-//! Helpers that many tests share: node ids, scenarios, runs and random numbers.
+//! Helpers that many tests share: node ids, scenarios, runs, random numbers and the number of seeds.
 
 mod facts;
 mod keys;
+mod seeds;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -13,6 +14,7 @@ use flotilla_raft::{NodeId, NodeSet, Time};
 use flotilla_simulator::scenario::{Advance, Run, Scenario, parse};
 use flotilla_simulator::sim::World;
 pub use keys::Keys;
+pub use seeds::{has_all_seeds, seeds};
 
 /// Beyond the end of any run.
 pub const FOREVER: Time = Time(u64::MAX);

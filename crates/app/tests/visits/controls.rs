@@ -273,7 +273,7 @@ fn message_can_be_read_and_dropped(mut tab: Tab) {
 #[test]
 fn action_and_undo_leave_the_same_run_as_no_action() {
     let mut undone = 0;
-    for (seed, venue) in (0..18).zip(VENUES.into_iter().cycle()) {
+    for (seed, venue) in (0..test_support::seeds(18)).zip(VENUES.into_iter().cycle()) {
         let random = &mut Pcg64::seed_from_u64(seed);
         let mut tab = open(venue);
         for _ in 0..30 {
@@ -306,7 +306,7 @@ fn action_and_undo_leave_the_same_run_as_no_action() {
             "seed {seed}"
         );
     }
-    assert!(undone > 200, "{undone}");
+    assert!(undone > 200 || !test_support::has_all_seeds(), "{undone}");
 }
 
 fn any_action(random: &mut Pcg64) -> Act {

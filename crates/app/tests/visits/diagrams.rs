@@ -271,7 +271,7 @@ fn window_opens_at_the_last_news_and_scrolls_to_the_first() {
 
 #[test]
 fn points_lie_in_their_bars_and_explain_every_read() {
-    for seed in 0..24 {
+    for seed in 0..test_support::seeds(24) {
         let timeline = untidy(seed);
         let world = timeline.run().world();
         let evidence = HistoryEvidence::of(timeline.run());

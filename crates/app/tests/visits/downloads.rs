@@ -198,7 +198,7 @@ fn shuffled_files_change_no_grade_in_silence() {
         ]
     };
 
-    for seed in 0..36 {
+    for seed in 0..test_support::seeds(36) {
         let mut random = Random(seed);
         let mut editions = Vec::new();
         let mut drops = Vec::new();

@@ -427,8 +427,9 @@ fn visit(seed: u64) {
 
 #[test]
 fn random_visits_keep_addresses_work_and_time() {
-    let count =
-        std::env::var("VISITS").map_or(16, |count| count.parse().expect("VISITS is a number"));
+    let count = std::env::var("VISITS").map_or(test_support::seeds(16), |count| {
+        count.parse().expect("VISITS is a number")
+    });
     let failed = Vec::from_iter(
         (0..count).filter(|&seed| std::panic::catch_unwind(|| visit(seed)).is_err()),
     );

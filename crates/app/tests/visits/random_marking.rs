@@ -170,7 +170,7 @@ impl MarkingVisit {
 #[test]
 fn no_text_is_lost_without_a_note_and_a_way_back() {
     let mut colleague = lecturer(&Rc::default());
-    for seed in 0..6 {
+    for seed in 0..test_support::seeds(6) {
         let browser = Rc::default();
         let mut tabs = [lecturer(&browser), lecturer(&browser)];
         let mut visit = MarkingVisit {

@@ -59,7 +59,7 @@ fn counted_lag(world: &World) -> Option<usize> {
 #[test]
 fn dashboard_agrees_with_the_servers_also_on_a_branch() {
     let mut all_saved = 0;
-    for seed in 1..=20 {
+    for seed in 1..=test_support::seeds(20) {
         let mut tab = Tab::new();
         let steps = r#"step = [{ load = { until = "9s" } }, { chaos = { until = "9s" } }]"#;
         tab.drop_file(
@@ -106,7 +106,10 @@ fn dashboard_agrees_with_the_servers_also_on_a_branch() {
             assert_eq!(total, view.stood_still.0);
         });
     }
-    assert!(all_saved > 200, "{all_saved}");
+    assert!(
+        all_saved > 200 || !test_support::has_all_seeds(),
+        "{all_saved}"
+    );
 }
 
 #[test]

@@ -148,7 +148,7 @@ fn overwrite_stands_with_its_message_comparison_and_lost_write() {
 #[test]
 fn every_headline_can_be_read_and_waits_keep_their_limits() {
     let mut overwrites = 0;
-    for seed in 0..12 {
+    for seed in 0..test_support::seeds(12) {
         let scenario = untidy_run(seed);
         let mut random = Random(seed);
         let shots = watch(&open(&scenario), || 0.01 * (1 + random.below(10)) as f64);
@@ -183,7 +183,10 @@ fn every_headline_can_be_read_and_waits_keep_their_limits() {
             assert!(has_stood, "seed {seed}: event {event} in {shots:#?}");
         }
     }
-    assert!(overwrites >= 10, "{overwrites}");
+    assert!(
+        overwrites >= 10 || !test_support::has_all_seeds(),
+        "{overwrites}"
+    );
 }
 
 #[test]

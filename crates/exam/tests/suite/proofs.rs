@@ -124,7 +124,7 @@ fn random_logs(random: &mut Random) -> Logs {
 
 #[test]
 fn every_proof_of_random_logs_passes() {
-    for seed in 0..40 {
+    for seed in 0..test_support::seeds(40) {
         let logs = random_logs(&mut Random(seed));
         claims(&logs)
             .into_iter()
@@ -214,7 +214,9 @@ fn lab_shows_logs_that_cannot_run() {
 
 #[test]
 fn real_follower_answers_as_the_exercise_says() {
-    for (level, seed) in (1..=LEVELS).flat_map(|level| (0..20).map(move |seed| (level, seed))) {
+    for (level, seed) in
+        (1..=LEVELS).flat_map(|level| (0..test_support::seeds(20)).map(move |seed| (level, seed)))
+    {
         let kind = Kind::AppendEntries;
         let exercise = Exercise::new(ExerciseId { kind, level, seed });
         let asked = exercise.request.as_ref().expect("this kind has one");

@@ -1,22 +1,28 @@
 //! A model checker visits every state that three nodes can reach within some bounds. The nodes run
 //! the real core, and every possible action happens in every order.
 //!
-//! `cargo test --release --test model`; each check prints its number of states.
+//! `FLOTILLA_ALL_TESTS=1 cargo test --release --test model`; each check prints its number of states. Without that
+//! variable, a check stops after `FEW_STATES`.
 
 mod change;
 mod cluster;
 mod properties;
+// `test-support` depends on this crate, so these tests take only its switch.
+#[path = "../../../test-support/src/seeds.rs"]
+pub mod seeds;
 mod server;
 
 use std::io::Write;
 use std::time::Instant;
 
 use flotilla_raft::{Mutant, Policy, RuleChange};
-use stateright::{Checker, HasDiscoveries, Model};
+use stateright::{Checker, Expectation, HasDiscoveries, Model};
 
 use crate::change::Change;
 use crate::cluster::{Bounds, Cluster, Network};
 use crate::server::Disk;
+
+const FEW_STATES: usize = 30_000;
 
 /// Only one term, without proposals, changes, heartbeats or crashes.
 const ONE_ELECTION: Bounds = Bounds {
@@ -36,13 +42,30 @@ const ONE_ELECTION: Bounds = Bounds {
 /// Checks the properties in every state, and prints the number of states.
 fn check(bounds: Bounds) {
     let start = Instant::now();
-    let checker = Cluster { bounds }.checker().threads(2).spawn_bfs().join();
+    let mut checker = Cluster { bounds }.checker().threads(2);
+    if !seeds::has_all_seeds() {
+        checker = checker.target_state_count(FEW_STATES);
+    }
+    let checker = checker.spawn_bfs().join();
+
     let (states, depth) = (checker.unique_state_count(), checker.max_depth());
     let seconds = start.elapsed().as_secs_f64();
     report(&format!(
         "{states} states, {depth} steps deep, in {seconds:.1} s: {bounds:?}\n"
     ));
-    checker.assert_properties();
+
+    if seeds::has_all_seeds() {
+        return checker.assert_properties();
+    }
+    for property in checker.model().properties() {
+        if property.expectation == Expectation::Always {
+            assert!(
+                checker.discovery(property.name).is_none(),
+                "{} is violated",
+                property.name
+            );
+        }
+    }
 }
 
 /// Prints even when the test harness captures output.

@@ -10,6 +10,9 @@ mod core;
 mod flotilla;
 mod raft_crate;
 mod script;
+// `test-support` depends on this crate, so these tests take only its switch.
+#[path = "../../../test-support/src/seeds.rs"]
+pub mod seeds;
 
 use proptest::prelude::*;
 
@@ -50,9 +53,9 @@ fn assert_keeps_acknowledged<S: Server>(outcome: &ScriptResult) {
     }
 }
 
-fn cases(cases: u32) -> ProptestConfig {
+fn cases(all: u64) -> ProptestConfig {
     ProptestConfig {
-        cases,
+        cases: seeds::seeds(all) as u32,
         failure_persistence: None,
         ..ProptestConfig::default()
     }

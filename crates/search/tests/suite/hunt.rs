@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use flotilla_raft::{Mutant, Policy};
 use flotilla_search::hunt::{FoundViolation, Hunt};
 use flotilla_simulator::scenario::{Run, parse};
+use test_support::seeds;
 
 /// Number of schedules for the correct core. Longer hunts are started by hand.
 const SEEDS: u64 = 500;
@@ -49,7 +50,7 @@ fn first(hunt: &Hunt, seeds: RangeInclusive<u64>) -> Option<FoundViolation> {
 
 #[test]
 fn hunt_finds_nothing_in_correct_core() {
-    let find = first(&Hunt::default(), 1..=SEEDS);
+    let find = first(&Hunt::default(), 1..=seeds(SEEDS));
     assert!(
         find.is_none(),
         "{}",
@@ -78,16 +79,21 @@ fn is_found_and_shrunk(mutant: Mutant, seeds: RangeInclusive<u64>) {
     assert!(run.is_ok(), "{mutant}: {:?}\n{text}", run.failures());
 }
 
+/// A hunt needs all its seeds, so the tests of every day try fewer rules.
+fn wrong_rules() -> impl Iterator<Item = Mutant> {
+    Mutant::every().take(seeds(Mutant::EVERY.len() as u64) as usize)
+}
+
 #[test]
 fn finds_and_shrinks_every_wrong_rule() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         is_found_and_shrunk(mutant, 1..=SOON_SEEDS);
     }
 }
 
 #[test]
 fn finds_every_wrong_rule_from_later_seeds() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let find = find(mutant, SOON_SEEDS + 1..=SOON_SEEDS + LATE_SEEDS);
         println!("{mutant}: seed {}, {}", find.seed, find.falls);
     }

@@ -2,7 +2,9 @@
 
 use flotilla_raft::{LogIndex, NodeId, Payload, Policy, RuleChange, Span};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_simulator::scenario::{AddedStep, Run, Target, Verb, parse, verb_name, write};
+use flotilla_simulator::scenario::{
+    AddedStep, Advance, Run, Target, Verb, parse, verb_name, write,
+};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
     ClientFinding, Config, OperationRecord, Outcome, ReadFrom, ReadMode, RequestState,
@@ -21,7 +23,7 @@ fn labs() -> impl Iterator<Item = ClientLab> {
 }
 
 fn labs_with(config: Config) -> impl Iterator<Item = ClientLab> {
-    (1..=200).map(move |seed| {
+    (1..=test_support::seeds(200)).map(move |seed| {
         println!("seed {seed}");
         let mut run = Run::live(config.clone(), seed);
         run.run_to(run.world().now() + Span::from_secs(2));
@@ -378,8 +380,13 @@ fn stranded_write_ends_up_unanswered() {
         assert!(!lab.world().is_unanswered(stranded));
 
         lab.act(Verb::Heal(None));
+        let until = lab.world().now() + Span::from_secs(10);
         while lab.world().server(lab.first).unwrap().is_leader() {
-            lab.run.advance(lab.world().now() + Span::from_secs(1));
+            assert_ne!(
+                lab.run.advance(until),
+                Advance::Idle,
+                "the old leader stays"
+            );
         }
         assert!(lab.world().expects_reply() && !lab.world().is_travelling(stranded));
         lab.wait(10);

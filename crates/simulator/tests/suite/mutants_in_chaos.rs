@@ -7,7 +7,7 @@ use flotilla_raft::{Mutant, Policy, Time};
 use flotilla_simulator::scenario::{Advance, Run, Scenario, parse};
 
 /// `FLOTILLA_HUNT` overrides this for a longer search.
-const RUNS: usize = 400;
+const RUNS: u64 = 400;
 
 /// More ticks than any finite run needs.
 const STEPS: usize = 2_000_000;
@@ -97,7 +97,8 @@ fn policy(number: usize) -> Policy {
 #[test]
 fn wrong_rules_never_panic() {
     let hunt = std::env::var("FLOTILLA_HUNT").ok();
-    let runs = hunt.map_or(RUNS, |runs| runs.parse().expect("a number of runs"));
+    let usual = test_support::seeds(RUNS) as usize;
+    let runs = hunt.map_or(usual, |runs| runs.parse().expect("a number of runs"));
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for thread in 0..threads {

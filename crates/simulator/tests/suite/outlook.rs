@@ -126,7 +126,7 @@ fn fates_of_whole_logs(world: &World) -> Option<Vec<(LogIndex, Term, Fate)>> {
 #[test]
 fn random_faults_never_refute_an_explanation() {
     let mut early = BTreeMap::new();
-    for seed in 0..SEEDS {
+    for seed in 0..test_support::seeds(SEEDS) {
         let mut run = random_faults(seed);
         let mut promised = BTreeMap::new();
         while run.advance(FOREVER) != Advance::Idle {
@@ -157,7 +157,7 @@ fn random_faults_never_refute_an_explanation() {
     }
     for fate in ["safe", "uncertain", "doomed"] {
         assert!(
-            early.get(fate) > Some(&100),
+            early.get(fate) > Some(&100) || !test_support::has_all_seeds(),
             "too few explanations: {early:?}"
         );
     }

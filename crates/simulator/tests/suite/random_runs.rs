@@ -22,16 +22,17 @@ use test_support::{Random, watch};
 
 use crate::random_verbs::{pick, verb_of};
 
-const SEEDS: RangeInclusive<u64> = 1..=3_000;
-const CLIENT_SEEDS: RangeInclusive<u64> = 1..=1_500;
+const SEEDS: u64 = 3_000;
+const CLIENT_SEEDS: u64 = 1_500;
+const FIRST_RUNS: u64 = 100;
 /// The test begins no further run after this many have failed.
 const FAILURES_MAX: usize = 10;
 /// The time in which a client must get its write saved.
 const PATIENCE: Span = Span::from_secs(60);
 
-fn seeds(usual: RangeInclusive<u64>) -> RangeInclusive<u64> {
+fn seeds(all: u64) -> RangeInclusive<u64> {
     let Ok(text) = std::env::var("FLOTILLA_SEEDS") else {
-        return usual;
+        return 1..=test_support::seeds(all);
     };
     let range = text
         .split_once("..")
@@ -121,7 +122,7 @@ fn many_runs_change_members_and_promise_liveness() {
 
 #[test]
 fn printed_scenario_repeats_the_run() {
-    for run in first_runs() {
+    for run in first_runs().take(test_support::seeds(FIRST_RUNS) as usize) {
         let text = as_file(&run);
         let mut again = test_support::run(&text);
         again.run_to_end();
@@ -143,7 +144,7 @@ fn slow_backup_is_excused_only_while_it_lasts() {
 }
 
 fn first_runs() -> impl Iterator<Item = Run> {
-    (1..=100).map(|seed| random_run(&mut Random(seed), seed))
+    (1..=FIRST_RUNS).map(|seed| random_run(&mut Random(seed), seed))
 }
 
 fn as_file(run: &Run) -> String {

@@ -235,7 +235,7 @@ fn unsynced_unsent_state_is_not_judged() {
     for pre_vote in [false, true] {
         let text = SLOW_DISKS.replace("[raft]", &format!("[raft]\npre_vote = {pre_vote}"));
         let scenario = test_support::scenario(&text);
-        for seed in 1..=40 {
+        for seed in 1..=test_support::seeds(40) {
             let (text, ..) = recorded(&scenario, seed, |_| ());
             assert_eq!(violated(&played(&text)), [""; 0], "{pre_vote} {seed}");
         }
@@ -986,7 +986,7 @@ fn arbitrary_trace_plays_to_its_end() {
         file("../../../examples/example.log"),
     ] {
         let lines: Vec<&str> = text.lines().take(150).collect();
-        for round in 0..150_u64 {
+        for round in 0..test_support::seeds(150) {
             let mut random = Stream::new(round, "trace", lines.len() as u64);
             let mut below = |bound: usize| random.below(bound as u64) as usize;
             let mut wrong: Vec<String> = lines.iter().map(|&line| line.to_owned()).collect();
@@ -1024,5 +1024,8 @@ fn arbitrary_trace_plays_to_its_end() {
             }
         }
     }
-    assert!(played_to_end > 200, "{played_to_end}");
+    assert!(
+        played_to_end > 200 || !test_support::has_all_seeds(),
+        "{played_to_end}"
+    );
 }

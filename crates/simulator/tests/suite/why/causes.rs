@@ -286,8 +286,9 @@ fn flaw(experiment: &CauseExperiment, actions: &[TimedVerb], seed: u64) -> Optio
 
 #[test]
 fn faults_that_cannot_matter_change_no_answer() {
-    let seeds =
-        std::env::var("CAUSE_SEEDS").map_or(SEEDS, |seeds| seeds.parse().expect("a number"));
+    let seeds = std::env::var("CAUSE_SEEDS").map_or(test_support::seeds(SEEDS), |seeds| {
+        seeds.parse().expect("a number")
+    });
 
     let laboratory = laboratory();
     let random = &mut Random(1);

@@ -144,7 +144,7 @@ fn shifted_logs(seed: u64, last_step: &str) -> Run {
 
 #[test]
 fn only_copies_at_the_same_index_commit_an_entry() {
-    for seed in 1..=100 {
+    for seed in 1..=test_support::seeds(100) {
         let mut run = shifted_logs(seed, "");
         // The indices of each server's entries from a term, as they last were during that term.
         let mut stored = BTreeMap::<(Term, NodeId), Vec<LogIndex>>::new();

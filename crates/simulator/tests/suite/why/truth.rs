@@ -78,8 +78,9 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         visit.play_until(visit.run().scenario().until);
     }
 
-    let seeds =
-        std::env::var("TRUTH_SEEDS").map_or(runs::SEEDS, |seeds| seeds.parse().expect("a number"));
+    let seeds = std::env::var("TRUTH_SEEDS").map_or(test_support::seeds(runs::SEEDS), |seeds| {
+        seeds.parse().expect("a number")
+    });
     let labs = (0..seeds)
         .chain(runs::RARE_SEEDS.iter().copied())
         .map(runs::lab);

@@ -1,0 +1,15 @@
+//! The switch between the tests of every day and those of `cargo xtask test --all`.
+
+/// `true` if the variable `FLOTILLA_ALL_TESTS` is set. Only then may a test demand that every kind of case occurs.
+pub fn has_all_seeds() -> bool {
+    std::env::var_os("FLOTILLA_ALL_TESTS").is_some()
+}
+
+/// How many of its `all` random cases a slow test tries now: all of them, or a tenth.
+pub fn seeds(all: u64) -> u64 {
+    if has_all_seeds() {
+        all
+    } else {
+        all.div_ceil(10)
+    }
+}
