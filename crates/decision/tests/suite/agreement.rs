@@ -181,7 +181,7 @@ fn extensions_agree_with_the_core_and_are_named() {
         "[raft]\nsnapshot_after = 7\nwrite_before_send = true\n[disk]\nsync = \"1ms..40ms\"",
         "nodes = 1",
     ];
-    let chaos = (0..20)
+    let chaos = (0..test_support::seeds(20))
         .zip(settings.iter().cycle())
         .map(|(seed, settings)| chaotic(settings, seed));
     let examples = names("").into_iter().map(|name| run_of(file(&name)));
@@ -207,13 +207,17 @@ fn extensions_agree_with_the_core_and_are_named() {
         "WaitsForDisk",
         "PreVote",
     ] {
-        assert!(named.contains(refinement), "no run has {refinement}");
+        assert!(
+            named.contains(refinement) || !test_support::has_all_seeds(),
+            "no run has {refinement}"
+        );
     }
 }
 
 #[test]
 fn changed_rules_agree_with_the_core() {
-    for (seed, change) in (0..).zip(RuleChange::every()) {
+    let seeds = test_support::seeds(RuleChange::EVERY.len() as u64);
+    for (seed, change) in (0..seeds).zip(RuleChange::every()) {
         println!("{change}");
         let settings = format!("[raft]\nsnapshot_after = 30\nmutant = \"{change}\"");
         each_decision(chaotic(&settings, seed), assert_agreement);

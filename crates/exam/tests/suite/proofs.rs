@@ -214,8 +214,8 @@ fn lab_shows_logs_that_cannot_run() {
 
 #[test]
 fn real_follower_answers_as_the_exercise_says() {
-    for (level, seed) in
-        (1..=LEVELS).flat_map(|level| (0..test_support::seeds(20)).map(move |seed| (level, seed)))
+    for (level, seed) in (1..=LEVELS)
+        .flat_map(|level| (0..test_support::seeds(20) as u32).map(move |seed| (level, seed)))
     {
         let kind = Kind::AppendEntries;
         let exercise = Exercise::new(ExerciseId { kind, level, seed });
