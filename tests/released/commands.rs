@@ -62,6 +62,18 @@ fn commands_print_the_same_facts() {
 }
 
 #[test]
+fn failure_after_a_correction_names_the_list_of_corrections() {
+    let output = Command::new(env!("CARGO_BIN_EXE_flotilla"))
+        .args(["run", "tests/released/files/impossible-retry.toml"])
+        .output()
+        .expect("the program starts");
+    let text = String::from_utf8(output.stdout).expect("it prints text");
+
+    assert_eq!(output.status.code(), Some(1));
+    assert!(text.contains("“Old files”"), "{text}");
+}
+
+#[test]
 fn changes_keep_their_clause_and_verdict() {
     let released: Vec<Value> = serde_json::from_str(include_str!("rules.json")).unwrap();
     let (_, changes) = flotilla(&["rules", "--json"]);

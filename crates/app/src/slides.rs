@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use flotilla_course::{FIGURES, Figure, Illustration, OutlineContent, OutlineItem, ServerQuestion};
+use flotilla_course::{
+    CourseChapter, FIGURES, Figure, Illustration, OutlineContent, OutlineItem, ServerQuestion,
+};
 use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::{Phrase, RuleSwitch};
 use flotilla_simulator::sim::obstacle::Obstacle;
@@ -213,6 +215,11 @@ impl SlideShow {
             .slides
             .iter()
             .position(|slide| self.address(slide, &slide.name) == self.wanted);
+        if index.is_none()
+            && let Some((chapter, name)) = self.dropped_from_hour()
+        {
+            return self.open(SlideChoice::Chapter(chapter), name, cx);
+        }
         if index.is_none() && !self.wanted.is_empty() {
             cx.note = Some(Note::UnknownSlide);
             index = self.slides.iter().position(|slide| {
@@ -230,6 +237,18 @@ impl SlideShow {
                 parts.into_iter().map(|part| part.id).collect(),
             ));
         }
+    }
+
+    /// The chapter and the name of the wanted slide, if the hour may have had it in an earlier version.
+    fn dropped_from_hour(&self) -> Option<(&'static str, String)> {
+        if self.choice != Some(SlideChoice::Hour) {
+            return None;
+        }
+
+        let mut slides = self.available.iter();
+        let slide = slides.find(|slide| self.address(slide, &slide.name) == self.wanted)?;
+        let chapter = CourseChapter::find(&slide.part.chapter)?;
+        Some((chapter.name, slide.name.clone()))
     }
 
     /// The slides keep the order of the chapters, but the summaries come last.

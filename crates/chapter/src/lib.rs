@@ -118,7 +118,8 @@ impl<'a> Chapter<'a> {
         Ok(Self {
             name,
             title: title.strip_prefix("# ").ok_or_else(|| wrong(title))?,
-            about: Annotations::parse(about, &["summary", "minutes", "cover"])
+            // Released chapters have `lecture-minutes`, which nothing reads.
+            about: Annotations::parse(about, &["summary", "minutes", "lecture-minutes", "cover"])
                 .ok_or_else(|| wrong(title))?,
             introduction,
             blocks: blocks

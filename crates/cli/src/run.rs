@@ -240,6 +240,9 @@ impl RunReport {
         let is_ok = run.is_ok();
 
         let mut wrong = failure_lines(file, run.failures());
+        if !run.failures().is_empty() && run.world().lab_clients().next().is_some() {
+            wrong += &format!("{file}: {CORRECTED_CLIENTS}\n");
+        }
         for violation in run.unexpected_violations() {
             let property = violation.property;
             let at = violation.at;
@@ -356,6 +359,8 @@ impl RunReport {
 const fn verdict(is_ok: bool) -> &'static str {
     if is_ok { "ok" } else { "failed" }
 }
+
+const CORRECTED_CLIENTS: &str = "Earlier versions of Flotilla ran a client beside a server differently. If one of them saved this file, see “Old files” on the manual's page about scenarios.";
 
 fn failure_lines(file: &str, failures: &[Failure]) -> String {
     let mut text = String::new();

@@ -149,6 +149,7 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
             .collect(),
         "theme" => json!(app.preference(Preference::Theme)),
         "indices" => json!(app.preference(Preference::Indices)),
+        "tab" => json!(app.details().shown_tab(None)),
         "true_time" => json!(app.preference(Preference::TrueTime)),
         "due" => app.learn().due().collect(),
         "exam" => exam(tab)?,
@@ -283,6 +284,23 @@ fn remembered_runs_and_their_files_go_on_the_same() {
         let mut other = Tab::new();
         other.drop_file(name, str::from_utf8(bytes).unwrap());
         assert_reaches(&mut other, &visit["later"], &visit);
+    }
+}
+
+#[test]
+fn undo_leaves_the_prepared_steps() {
+    for visit in visits_with("actions") {
+        let mut tab = open(&visit);
+        for _ in 0..visit["actions"].as_u64().unwrap() {
+            assert!(tab.app.session().time().undo.is_some());
+            tab.act(Act::Undo);
+        }
+        assert_eq!(tab.app.session().time().undo, None);
+
+        let file = scenario::write(&tab.app.session().script());
+        for line in visit["keeps"].as_array().unwrap() {
+            assert!(file.contains(text(line)), "{line} is not in {file}");
+        }
     }
 }
 
