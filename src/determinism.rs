@@ -10,17 +10,37 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 /// One line for each seed: the seed, the number of events, the digest.
 const RECORDED: &str = include_str!("../tests/data/digests/chaos.txt");
 
-#[test]
-fn digests_match_the_record() {
+/// Each line takes one run.
+fn digests() -> impl Iterator<Item = String> {
     let scenario = parse(include_str!("../examples/scenarios/chaos.toml"));
     let scenario = Arc::new(scenario.expect("it is a scenario"));
-    let line = |seed| {
+    (1..=50).map(move |seed| {
         let mut run = Run::new(scenario.clone(), seed);
         run.run_to_end();
         let world = run.world();
         format!("{seed} {} {}\n", world.events(), world.digest())
-    };
-    let found: String = (1..=50).map(line).collect();
+    })
+}
+
+/// ChromeDriver gives up on a page that is silent for 30 s, so each run is a task of its own.
+#[cfg(target_arch = "wasm32")]
+#[test]
+async fn digests_match_the_record() {
+    let mut found = String::new();
+    for line in digests() {
+        found += &line;
+        gloo_timers::future::TimeoutFuture::new(10).await;
+    }
+    assert_eq!(
+        found, RECORDED,
+        "the browser's events differ from the record"
+    );
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+#[test]
+fn digests_match_the_record() {
+    let found = String::from_iter(digests());
     if std::env::var_os("FLOTILLA_RECORD").is_some() {
         let path = "tests/data/digests/chaos.txt";
         std::fs::write(path, &found).expect("the record can be written");

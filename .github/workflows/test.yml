@@ -82,6 +82,19 @@ jobs:
         env:
           FLOTILLA_ALL_TESTS: 1
 
+  stable:
+    name: Newest Rust
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    env:
+      # A newcomer gets this from rust-toolchain.toml.
+      RUSTUP_TOOLCHAIN: stable
+    steps:
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install stable --profile minimal
+      - run: cargo test --workspace --locked --no-run
+      - run: cargo xtask build
+
   library:
     name: Released types
     runs-on: ubuntu-latest

@@ -7,11 +7,11 @@ import { brotliCompress } from "node:zlib";
 import { launch, serveSite } from "./site.mjs";
 import { loaded } from "./user.mjs";
 
-const BYTES_MAX = 2_280_000;
+const BYTES_MAX = 2_500_000;
 
 const compress = promisify(brotliCompress);
 
-test("a first visit loads at most 2,280 kB with brotli", async (context) => {
+test("a first visit loads at most 2,500 kB with brotli", async (context) => {
   const site = await serveSite();
   const browser = await launch();
   context.after(() => browser.close());

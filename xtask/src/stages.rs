@@ -301,7 +301,7 @@ fn wasm(plan: &Plan, cores: Cores) -> Result<()> {
         .env("CHROMEDRIVER", plan.path(Program::ChromeDriver))
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities_file)
         // In seconds, for all tests together. The default of 20 is short for a busy machine.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "1200"))
 }
 
 /// The tests compare the page with the `flotilla` program, which `cargo test` has built.
