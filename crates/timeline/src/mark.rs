@@ -3,7 +3,7 @@
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Rule, Time};
 use flotilla_simulator::metrics::FigureLine;
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{Happening, OperationStep, Server, Site};
+use flotilla_simulator::sim::{AddedEvent, Happening, OperationStep, Server, Site};
 
 use super::spacetime::Sign;
 
@@ -194,6 +194,16 @@ pub(super) fn each_mark(run: &Run, before: Before, mut each: impl FnMut(MarkKind
     for happening in run.world().happenings() {
         if let (_, Some(kind)) = appearance(happening) {
             each(kind, marked_nodes(happening));
+        }
+    }
+    for event in run.world().added_events() {
+        match *event {
+            AddedEvent::TimeoutChosen(server, _) => {
+                each(MarkKind::Node, NodeSet::from_iter([server]))
+            }
+            AddedEvent::WillLoseReply(_) => each(MarkKind::Network, NodeSet::EMPTY),
+            // A lost message of a server has no mark either.
+            AddedEvent::Client(_) => {}
         }
     }
 }

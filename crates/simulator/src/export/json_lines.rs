@@ -6,12 +6,12 @@ use flotilla_text::util::joined::joined;
 use serde::Serialize;
 
 use super::json;
-use crate::explain::wording::event_line;
+use crate::explain::wording::{added_event_line, event_line};
 use crate::scenario::probability;
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
-    Happening, Leg, LegEnd, MessageHead, MessageSummary, NetworkConditions, NodeChange,
-    OperationFailure, OperationStep, Outcome, SpanRange, World,
+    AddedEvent, ClientEvent, Happening, Leg, LegEnd, MessageHead, MessageSummary,
+    NetworkConditions, NodeChange, OperationFailure, OperationStep, Outcome, SpanRange, World,
 };
 
 /// A JSON object that is written field by field, without its closing brace.
@@ -49,18 +49,49 @@ pub(super) fn run(title: &str, seed: u64, out: &mut String) {
 }
 
 pub(super) fn event(world: &World, out: &mut String) {
-    let all = world.happenings().iter();
-    let about = all.clone().map(|happening| happening.facts().site.nodes());
-    let happenings = joined(all.map(|happening| object(happening, world)), ",");
+    let mut nodes = NodeSet::EMPTY;
+    let mut objects = Vec::new();
+    for happening in world.happenings() {
+        nodes = nodes.union(happening.facts().site.nodes());
+        objects.push(object(happening, world));
+    }
+    for event in world.added_events() {
+        if let Some(line) = added_event_line(event, world) {
+            nodes = nodes.union(NodeSet::from_iter(line.node));
+
+            let mut map = ObjectWriter::default();
+            added_fields(event, &mut map);
+            put!(map, node: line.node, words: line.text(Lang::English));
+            objects.push(map.end());
+        }
+    }
+
+    let happenings = objects.join(",");
     let mut map = ObjectWriter::default();
     put!(map, event: world.events(), at_us: world.now(), cause: world.cause().0);
-    put!(map, nodes: about.fold(NodeSet::EMPTY, NodeSet::union));
+    put!(map, nodes);
     map.put_json("happenings", &format!("[{happenings}]"));
     if world.lost_legs().next().is_some() {
         let lost = joined(world.lost_legs().map(|(leg, _)| lost_leg(leg)), ",");
         map.put_json("lost_for_clients", &format!("[{lost}]"));
     }
     out.extend([&map.end(), "\n"]);
+}
+
+fn added_fields(event: &AddedEvent, map: &mut ObjectWriter) {
+    match event {
+        AddedEvent::TimeoutChosen(_, lasts) => put!(map, what: "timer", lasts_us: lasts),
+        AddedEvent::WillLoseReply(_) => put!(map, what: "lose-reply"),
+        AddedEvent::Client(ClientEvent::Lost(leg, _)) => {
+            put!(map, what: "lost-for-client", operation: leg.operation);
+        }
+        AddedEvent::Client(ClientEvent::ConnectsInVain { request, .. }) => {
+            put!(map, what: "connects-in-vain", operation: request);
+        }
+        AddedEvent::Client(ClientEvent::Finds { request, .. }) => {
+            put!(map, what: "unreachable", operation: request);
+        }
+    }
 }
 
 fn lost_leg(leg: &Leg) -> String {

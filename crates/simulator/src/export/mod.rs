@@ -9,7 +9,7 @@ use flotilla_text::i18n::Lang;
 use serde::Serialize;
 use shiviz::VectorClocks;
 
-use crate::explain::wording::event_line;
+use crate::explain::wording::event_lines;
 use crate::sim::World;
 
 /// Returns one line of JSON.
@@ -26,9 +26,7 @@ pub fn log_line(world: &World, lang: Lang) -> String {
         text += &format!(" ←#{}", world.cause().0);
     }
 
-    let happenings = world.happenings().iter();
-    let lines = happenings.filter_map(|happening| event_line(happening, world));
-    for (place, line) in lines.enumerate() {
+    for (place, line) in event_lines(world).enumerate() {
         text += if place == 0 { ": " } else { " " };
         text += &line.text(lang);
     }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_simulator::export::{Exporter, Format};
+use flotilla_simulator::export::{Exporter, Format, log_line};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, Leg, LegEnd, World};
+use flotilla_text::i18n::Lang;
 use proptest::prelude::*;
 use serde_json::Value;
 use test_support::{FOREVER, file, scenario, watch};
@@ -36,6 +37,57 @@ fn crashed_server_is_not_said_to_reject_a_write() {
         step = [{ at = "1s", crash = "S2" }, { request = { put = "y", value = "1", node = "S2" } }]
     "#;
     assert!(export(text, 1, Format::JsonLines).contains("fails, because S2 was down."));
+}
+
+#[test]
+fn chosen_timeout_names_its_server_and_its_length() {
+    let text = "title = 'T'\nnodes = 3\nuntil = '101ms'\nstep = [{ at = '100ms', timer = { node = 'S2', lasts = '120ms' } }]";
+    let event: Value =
+        serde_json::from_str(&export(text, 1, Format::JsonLines)).expect("one event");
+    let happening = &event["happenings"][0];
+
+    assert_eq!(event["nodes"][0], "S2");
+    assert_eq!(happening["what"], "timer");
+    assert_eq!(happening["lasts_us"], 120_000);
+    assert!(export(text, 1, Format::ShiViz).contains("S2 now lasts 120 ms"));
+}
+
+#[test]
+fn no_added_event_is_an_empty_line() {
+    let text = r#"
+        title = "Every kind of added event"
+        until = "6s"
+        step = [
+            { at = "1ms", timeout = "S1" },
+            { at = "100ms", timer = { node = "S2", lasts = "900ms" } },
+            { lose_reply = "S2" },
+            { request = { put = "x", value = "1", beside = "S2" } },
+            { at = "1s", request = { put = "x", value = "2", beside = "S2" } },
+            { isolate = "S2" },
+            { request = { put = "x", value = "3", beside = "S2" } },
+            { at = "2s", request = { get = "x", beside = "S3" } },
+            { crash = "S1" },
+        ]
+    "#;
+    let mut exporter = Exporter::new(Format::JsonLines);
+    let mut lines = String::new();
+    watch(&mut Run::new(scenario(text), 1), FOREVER, |world| {
+        if !world.added_events().is_empty() {
+            let line = log_line(world, Lang::English);
+            assert!(line.contains(": "), "{line}{:?}", world.added_events());
+            exporter.event(world, &mut lines);
+        }
+    });
+
+    for what in [
+        "timer",
+        "lose-reply",
+        "lost-for-client",
+        "connects-in-vain",
+        "unreachable",
+    ] {
+        assert!(lines.contains(&format!(r#""what":"{what}""#)), "{what}");
+    }
 }
 
 #[test]

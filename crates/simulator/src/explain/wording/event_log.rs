@@ -1,11 +1,13 @@
 //! The lines of the event log.
 
 use flotilla_raft::{MembershipChange, NodeId, Rule};
-use flotilla_text::i18n::{Lang, Translated, paragraph};
+use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
-use super::Say;
 use super::operations::OperationLine;
-use crate::sim::{EventKind, Happening, Importance, Server, World};
+use super::{AddedLine, Say};
+use crate::sim::{
+    AddedEvent, ClientEvent, ClientFinding, EventKind, Happening, Importance, LegEnd, Server, World,
+};
 
 /// A line of the event log. It keeps the data for its sentence, so the reader can choose the language later.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -23,7 +25,7 @@ enum EventLineContent {
     Operation(OperationLine),
     /// The crash of a leader, and the membership changes that waited there.
     Crash(NodeId, Vec<MembershipChange>),
-    /// An act of a user or a script.
+    /// An act of a user or a script, or an added event.
     Act(Translated),
 }
 
@@ -53,6 +55,96 @@ impl EventLine {
             content: EventLineContent::Act(Translated::new(text)),
         }
     }
+
+    fn at(self, server: NodeId) -> Self {
+        Self {
+            node: Some(server),
+            ..self
+        }
+    }
+}
+
+/// All lines of the world's last event.
+#[doc(hidden)]
+pub fn event_lines(world: &World) -> impl Iterator<Item = EventLine> {
+    let happenings = world.happenings().iter();
+    let added = world.added_events().iter();
+    happenings
+        .filter_map(|happening| event_line(happening, world))
+        .chain(added.filter_map(|event| added_event_line(event, world)))
+}
+
+/// `None` if a happening of the same event says the same.
+pub(crate) fn added_event_line(event: &AddedEvent, world: &World) -> Option<EventLine> {
+    let (server, line) = match *event {
+        AddedEvent::TimeoutChosen(server, lasts) => {
+            (server, AddedLine::TimeoutChosen(server, lasts))
+        }
+        AddedEvent::WillLoseReply(beside) => (
+            beside,
+            AddedLine::WillLoseReply(world.letter_beside(beside)),
+        ),
+        AddedEvent::Client(ref event) => return client_line(event, world),
+    };
+    Some(EventLine::of_texts(move |lang| line.say(lang)).at(server))
+}
+
+fn client_line(event: &ClientEvent, world: &World) -> Option<EventLine> {
+    let letter = |request| Some(world.lab_client_of(request)?.letter);
+    let line = match *event {
+        ClientEvent::Lost(ref leg, _) => {
+            let client = letter(leg.operation)?;
+            let server = leg.server()?;
+            let is_reply = leg.to == LegEnd::Client;
+            let line = EventLine::of_texts(move |lang| {
+                if is_reply {
+                    say!(
+                        lang,
+                        "A reply of {server} to client {client} is lost.",
+                        server,
+                        client
+                    )
+                } else {
+                    say!(
+                        lang,
+                        "A request of client {client} to {server} is lost.",
+                        client,
+                        server
+                    )
+                }
+            });
+            return Some(line.at(server));
+        }
+        ClientEvent::ConnectsInVain { request, server } => {
+            let letter = letter(request)?;
+            let line = EventLine::of_texts(move |lang| {
+                say!(
+                    lang,
+                    "Client {letter} tries to connect to {server}, but the link is cut.",
+                    letter,
+                    server
+                )
+            });
+            line.at(server)
+        }
+        ClientEvent::Finds {
+            request,
+            finding: ClientFinding::Unreachable(server),
+            ..
+        } => {
+            let line = AddedLine::CannotConnect(letter(request)?, server, request);
+            EventLine::of_texts(move |lang| line.say(lang)).at(server)
+        }
+        // Every other finding comes with a step of its operation.
+        ClientEvent::Finds { .. } => return None,
+    };
+
+    // A search repeats these for as long as the link is cut.
+    Some(EventLine {
+        kind: EventKind::Client,
+        routine: true,
+        ..line
+    })
 }
 
 /// Returns the line for a happening of the world's last event; `None` for disk writes, and if another happening of the

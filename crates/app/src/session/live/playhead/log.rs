@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::VecDeque;
 
-use flotilla_simulator::explain::wording::event_line;
+use flotilla_simulator::explain::wording::event_lines;
 use flotilla_simulator::sim::World;
 
 use crate::session::view::{EventLog, LoggedEvent};
@@ -49,16 +49,12 @@ impl LogLines {
         }
         self.last = world.events();
 
-        for happening in world.happenings() {
-            if let Some(told) = event_line(happening, world)
-                && !told.routine
-            {
-                self.kept.push_back(LoggedEvent {
-                    event: self.last,
-                    at: world.now(),
-                    told,
-                });
-            }
+        for told in event_lines(world).filter(|line| !line.routine) {
+            self.kept.push_back(LoggedEvent {
+                event: self.last,
+                at: world.now(),
+                told,
+            });
         }
         self.forget_oldest();
     }
