@@ -2,10 +2,11 @@
 //! one more server, and in a sentence only its two ends.
 
 use super::label::{family, label_number, split_label};
+use super::pieces::number;
 use super::problem::{AddedProblem, LogsProblem, ReadingError};
 use super::shared_rows::spell_out_ranges;
 use super::text::{PlainLine, quote};
-use super::words;
+use super::{MAX_SERVERS, words};
 
 pub(super) fn check(lines: &[PlainLine]) -> Result<(), ReadingError> {
     let labels = Vec::from_iter(
@@ -20,22 +21,41 @@ pub(super) fn check(lines: &[PlainLine]) -> Result<(), ReadingError> {
         let text = spell_out_ranges(&words::join_down(&line.text));
         let head = text.split_once(':').map(|(head, _)| head);
 
-        // `rack1-2` is a name beside `rack1-1`.
-        let own_family = labels[index]
-            .as_deref()
-            .filter(|label| label.contains('-'))
-            .and_then(family);
-        let is_sibling = |other: &&str| other.contains('-') && family(other) == own_family;
-        let has_sibling = own_family.is_some() && others.iter().any(is_sibling);
+        let label = labels[index].as_deref();
+        if label.is_some_and(|label| is_name_with_dash(label, &others)) {
+            continue;
+        }
 
         let sentence = words::mentions_down(&text).then_some(text.as_str());
         let mut parts = head.into_iter().chain(sentence);
-        if !has_sibling && let Some(range) = parts.find_map(|part| range_in(part, &others)) {
+        if let Some(range) = parts.find_map(|part| range_in(part, &others)) {
             let nearest = LogsProblem::NotATerm(range.clone()).at(line.number);
             return Err(ReadingError::new(AddedProblem::Range(range), nearest));
         }
     }
     Ok(())
+}
+
+/// `true` if the label is no range: `node1-7001` would have too many servers, and `dc1-2` would overlap `dc1-1` or `dc2-1`.
+fn is_name_with_dash(label: &str, others: &[&str]) -> bool {
+    let Some((first, last)) = label.split_once('-') else {
+        return false;
+    };
+    let is_sibling = |other: &&str| other.contains('-') && family(other) == family(label);
+    if family(label).is_some() && others.iter().any(is_sibling) {
+        return true;
+    }
+
+    let (Some(from), Some(to)) = (label_number(first), number(last)) else {
+        return false;
+    };
+    let overlaps = |other: &&str| {
+        other.split_once('-').is_some_and(|(head, _)| {
+            family(head) == family(first)
+                && label_number(head).is_some_and(|number| (from..=to).contains(&number))
+        })
+    };
+    to.saturating_sub(from) >= MAX_SERVERS as u64 || others.iter().any(overlaps)
 }
 
 /// `None` unless the text only names servers that are down. "The link from S1 to S3 is down" says more.

@@ -334,7 +334,11 @@ impl TypedRow {
     pub fn server_number(&self) -> Option<u64> {
         let family = self.family()?;
         let is_server = family.is_number() || family.names_servers();
-        is_server.then(|| label_number(self.name()))?
+        let number = label_number(self.name()).filter(|_| is_server)?;
+
+        // In `node1-7001`, it is a port.
+        let is_port = family.stem.ends_with(char::is_numeric) && number > super::MAX_SERVERS as u64;
+        (!is_port).then_some(number)
     }
 
     pub fn check_limits(&self) -> Result<(), LogsProblem> {

@@ -113,6 +113,40 @@ fn list_of_terms_beside_each_log_gives_its_terms() {
 }
 
 #[test]
+fn name_with_a_dash_is_no_range() {
+    for text in [
+        "node1-7001: 1 1 / node2-7002: 1 / node3-7003: 1",
+        "n0-1: 1 1 / n1-1: 1 / n2-1: 1",
+        "dc1-2: 1 1 / dc2-1: 1 / dc3-1: 1",
+    ] {
+        assert_read([text], text);
+    }
+    assert!(Logs::read("S1-3: 1 1\nS4-5: 1").is_err());
+}
+
+#[test]
+fn named_lists_may_share_a_line() {
+    for text in [
+        "A [1, 2], B [1, 2, 2], C [1, 3]",
+        "A[1,2] B[1,2,2] C[1,3]",
+        "Server A [1, 2], Server B [1, 2, 2] and Server C [1, 3].",
+        "Three servers have the logs A [1, 2], B [1, 2, 2], and C [1, 3]. Who can win?",
+        "The logs are A [1, 2], B [1, 2, 2], C [1, 3].\nWho can win?",
+    ] {
+        let logs = Logs::read(text).expect(text);
+        let terms = logs
+            .all()
+            .iter()
+            .map(|log| Vec::from_iter(log.iter().map(|term| term.0)));
+        assert_eq!(
+            Vec::from_iter(terms),
+            [&[1, 2][..], &[1, 2, 2], &[1, 3]],
+            "{text}"
+        );
+    }
+}
+
+#[test]
 fn servers_may_share_a_row() {
     let texts = [
         "S1, S2, S3: 1 2 / S4, S5: 1",
