@@ -126,13 +126,20 @@ async function storedPage(request) {
   return (await storedIn(PAGES)) ?? withoutRedirect(await storedIn(cacheOf((await offlineCopy()).version)));
 }
 
-/** A browser shows nothing of a page until it has these files, so the page could not offer the stored version itself. */
-async function withBlockingFiles(answer) {
-  const names = (await answer.clone().text()).matchAll(/"([./]*(?:start-\w+\.js|flotilla-\w+\.css))"/g);
-  const loads = Array.from(names, async ([, name]) => {
-    const response = await file(new Request(new URL(name, answer.url)));
-    if (!response.ok) throw new Error(`${name} has not arrived`);
-    await response.blob();
+/** The addresses of the site's scripts and style sheets that a page names. */
+function scriptsAndStyles(page, base) {
+  const tags = page.match(/<script\b[^>]*>|<link\b[^>]*\brel="?stylesheet[^>]*>/g) ?? [];
+  const names = tags.flatMap((tag) => tag.match(/\s(?:src|href)="?([^"\s>]+)/)?.[1] ?? []);
+  return names.map((name) => new URL(name, base).href).filter((url) => url.startsWith(registration.scope));
+}
+
+/** Fails unless all scripts and style sheets of the page arrive. Without them, it could not offer the stored version itself. */
+async function withScriptsAndStyles(answer) {
+  const loads = scriptsAndStyles(await answer.clone().text(), answer.url).map(async (url) => {
+    const response = await file(new Request(url));
+    // Some hosts answer for a missing file with a page, and the status 200.
+    const isPage = (await response.text()).trimStart().startsWith("<");
+    if (!response.ok || isPage) throw new Error(`${url} has not arrived`);
   });
   await Promise.all(loads);
   return answer;
@@ -146,7 +153,7 @@ async function page(request) {
   if (new URL(request.url).searchParams.has("stored")) return stored;
   // The browser may have an old one, because the host allowed it.
   const newest = new Request(request, { cache: "no-cache" });
-  const fresh = fetch(newest).then((answer) => (answer.status < 500 ? withBlockingFiles(answer) : stored)).catch(() => stored);
+  const fresh = fetch(newest).then((answer) => (answer.status < 500 ? withScriptsAndStyles(answer) : stored)).catch(() => stored);
   const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, stored));
   return Promise.race([fresh, late]);
 }

@@ -355,6 +355,32 @@ for (const [fault, body] of [["is missing", undefined], ["hangs", HANGS]]) {
   });
 }
 
+test("the stored version opens if a script or a style sheet of an update is broken", OPTIONS, async () => {
+  const { site, context, page } = await visit();
+  const version = () => page.locator("html").getAttribute("data-version");
+  const stored = await version();
+  publish(site, "two");
+  alter(site, "worker.js", () => undefined);
+
+  for (const [file, name] of [[/start-\w+\.js/, "start-two.js"], [/flotilla-\w+\.css/, "flotilla-two.css"]]) {
+    const repair = alter(site, "", (text) => text.replace(file, name));
+    alter(site, name, () => "<!DOCTYPE html><title>Not found</title>");
+    await page.reload({ waitUntil: "commit" });
+    assert.equal(await version(), stored, name);
+    repair();
+  }
+
+  for (const name of ["manual.css", "manual/theme.js"]) {
+    const repair = alter(site, name, () => HANGS);
+    await page.goto(`${site.url}answers/en/how-raft-works.html`, { waitUntil: "commit" });
+    assert.equal(await version(), stored, name);
+    await page.getByRole("heading", { name: "How Raft works" }).waitFor();
+    repair();
+  }
+  await context.close();
+  site.close();
+});
+
 test("a stored page also opens without the .html that some hosts drop", OPTIONS, async () => {
   const { site, context, page } = await visit();
   site.close();
