@@ -17,9 +17,10 @@ catalogue! {
 
 #[test]
 fn fifth_file_is_a_variant_only_with_the_feature() {
-    let template = include_str!("../../../locales/flotilla.pot");
+    // The template keeps its date when it changes, so Cargo would not include it again.
+    let template = std::fs::read_to_string("../../locales/flotilla.pot").unwrap();
     let locales = ["de.po", "es.po", "pt.po", "zh.po"]
-        .map(|file| Locale::parse(Path::new(file), template).unwrap());
+        .map(|file| Locale::parse(Path::new(file), &template).unwrap());
 
     let by_default = build_script::languages(&locales, false);
     assert!(by_default.contains("English, Spanish, Portuguese, Zh }"));

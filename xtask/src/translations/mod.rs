@@ -22,26 +22,43 @@ pub fn locales() -> Result<Vec<Locale>> {
     Locale::all(&root().join("locales")).map_err(Error::msg)
 }
 
-/// Nearly every crate depends on these files, so an unchanged one must keep its date.
-fn write_catalog(catalog: &Catalog, path: &Path) -> Result<()> {
+/// Cargo rebuilds nearly every native crate if a file in `locales` has a newer date. So a file keeps its date, unless it
+/// `changes_program`. A new text without a translation does not.
+fn write_catalog(catalog: &Catalog, path: &Path, changes_program: bool) -> Result<()> {
     let mut text = BufWriter::new(Vec::new());
     po_file::write(catalog, &mut text)?;
-    write_if_changed(path, &String::from_utf8(text.into_inner()?)?)
+
+    let date = fs::metadata(path).and_then(|file| file.modified());
+    write_if_changed(path, &String::from_utf8(text.into_inner()?)?)?;
+    if !changes_program && let Ok(date) = date {
+        fs::File::options()
+            .write(true)
+            .open(path)?
+            .set_modified(date)?;
+    }
+    Ok(())
+}
+
+fn tables(locale: &Locale) -> [String; 2] {
+    Section::ALL.map(|section| locale.compile(section))
 }
 
 /// Updates the template and each language's file, and prints a report.
 pub fn update() -> Result<()> {
     let template = extract::template(&root())?;
     let mut faults = check::collisions(&template);
-    write_catalog(&template, &root().join("locales/flotilla.pot"))?;
+    write_catalog(&template, &root().join("locales/flotilla.pot"), false)?;
     println!("{} texts", template.count());
 
     for mut locale in locales()? {
+        let before = tables(&locale);
         merge::retire(&template, &mut locale);
-        write_catalog(&locale.retired, &locale.retired_path())?;
         let (merged, dropped) = merge::merge(&template, &locale.catalog);
         locale.catalog = merged;
-        write_catalog(&locale.catalog, &locale.path)?;
+
+        let changes_program = tables(&locale) != before;
+        write_catalog(&locale.retired, &locale.retired_path(), changes_program)?;
+        write_catalog(&locale.catalog, &locale.path, changes_program)?;
 
         let done = locale.translations().count();
         let fuzzy = locale
@@ -143,4 +160,22 @@ mod tests {
         assert!(!table.contains(&format!("{label:08x}")));
         Ok(())
     }
+}
+
+#[test]
+fn only_a_catalog_that_changes_the_program_gets_a_new_date() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("es.po");
+    let catalog = Catalog::new(Default::default());
+    let long_ago = std::time::UNIX_EPOCH + std::time::Duration::from_secs(1_000_000_000);
+
+    for changes_program in [false, true] {
+        fs::File::create(&path)?.set_modified(long_ago)?;
+        write_catalog(&catalog, &path, changes_program)?;
+
+        let file = fs::metadata(&path)?;
+        assert!(file.len() > 0);
+        assert_eq!(file.modified()? > long_ago, changes_program);
+    }
+    Ok(())
 }
