@@ -2,7 +2,9 @@
 
 use flotilla_course::{KeptMoment, LabNotes};
 use flotilla_raft::Time;
+use flotilla_simulator::explain::narration::Situation;
 use flotilla_simulator::scenario::Scenario;
+use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::SharedRun;
 
 use super::homework::shown_branch;
@@ -97,6 +99,21 @@ impl Learn {
             NotesMsg::Refresh => return self.homework.notes = notes,
         }
         self.homework.keep_notes(card.key(), notes, &self.storage);
+    }
+}
+
+/// The headline of a kept moment. If nothing can be committed, and the headline is about an earlier event, it says why not.
+pub fn moment_caption(session: &Session, lang: Lang) -> String {
+    let headline = &session.view().narration;
+    let outage = session.timeline(|timeline| {
+        let world = timeline.run().world();
+        Situation::of_world(world)
+            .filter(|situation| situation.is_hopeless() && headline.event < world.events())
+    });
+
+    match outage {
+        Some(outage) if !headline.sentence.is_violation() => outage.say(lang),
+        _ => headline.sentence.say(lang),
     }
 }
 

@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 pub use attack::{ShownAttack, StepState};
 pub use cover::{Cover, CoverPicture};
-pub use experiment::NotesMsg;
+pub use experiment::{NotesMsg, moment_caption};
 use flotilla_course::challenge::action_count;
 use flotilla_course::{AnswerRun, LessonSeries, SearchIndex, ServerQuestion, TOUR};
 use flotilla_raft::NodeSet;

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::learn::{CardMsg, CardStatus, Choice, LearnMsg, library};
 use flotilla_app::session::act::Act;
+use flotilla_app::session::view::FlightContent;
 use flotilla_course::{COURSE, TOUR};
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::all_hold;
@@ -17,6 +18,27 @@ fn press(tab: &mut Tab, msg: CardMsg) {
 
 fn card(tab: &Tab) -> &str {
     tab.address().rsplit('/').next().expect("an address")
+}
+
+#[test]
+fn tour_shows_no_no_op_before_it_explains_one() {
+    for id in [
+        "second-election",
+        "majority-of-votes",
+        "terms",
+        "heartbeats",
+    ] {
+        let mut tab = Tab::open(&Rc::default(), &format!("lesson/raft-in-five-minutes/{id}"));
+        while tab.app.session().is_playing() {
+            tab.send(Msg::Tick(0.2));
+            for flight in tab.app.session().scene(None).flights {
+                assert!(
+                    !matches!(flight.content, FlightContent::Entries { .. }),
+                    "{id}"
+                );
+            }
+        }
+    }
 }
 
 #[test]

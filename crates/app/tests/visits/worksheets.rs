@@ -5,7 +5,7 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::composer::{ComposerMsg, HomeworkUse};
 use flotilla_app::grading::{Grades, GradingMsg};
-use flotilla_app::learn::{CardMsg, Choice, HandIn, LearnMsg, NotesMsg};
+use flotilla_app::learn::{CardMsg, Choice, HandIn, LearnMsg, NotesMsg, moment_caption};
 use flotilla_app::note::Note;
 use flotilla_app::session::act::Act;
 use flotilla_course::draft::{Forecast, HomeworkOrigin, ItemField, ReadyWorksheet};
@@ -190,6 +190,25 @@ fn worksheets_end_as_their_model_answers_say() {
         "They are overwritten on S1 and S2.",
     ];
     assert_eq!(outcomes, expected);
+}
+
+#[test]
+fn kept_moment_says_why_a_write_waits() {
+    let mut lecturer = with_worksheet(ReadyWorksheet::ALL[0], Lang::English);
+    let mut student = student_of(&mut lecturer);
+    student.send(Msg::Learn(LearnMsg::GoTo(3)));
+    let card = student.app.learn().shown_card().unwrap().card().clone();
+    let Task::Experiment { steps, .. } = card.task else {
+        panic!("{} is no experiment", card.id);
+    };
+    follow(&mut student, steps.get(Lang::English));
+
+    let captions = Vec::from_iter(notes(&student).moments.iter().map(|moment| {
+        let session = student.app.learn().replay(moment).unwrap();
+        moment_caption(&session, Lang::English)
+    }));
+    assert!(captions[0].contains("only 2 of 5"), "{captions:?}");
+    assert!(!captions[1].contains("only 2 of 5"), "{captions:?}");
 }
 
 #[test]

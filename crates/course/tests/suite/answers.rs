@@ -59,6 +59,12 @@ fn question_in_other_words_finds_its_answer() {
         ),
         ("How does Raft work?", "how-it-works"),
         ("Split-Brain", "two-leaders"),
+        (
+            "Does PreVote prevent split votes?",
+            "pre-vote-and-split-votes",
+        ),
+        ("What is a split vote?", "split-vote"),
+        ("What is PreVote for?", "pre-vote"),
         ("ackedLength", "next-and-match"),
         ("Is this history linearizable", "linearizable-history"),
         ("figure 8", "figure-8"),

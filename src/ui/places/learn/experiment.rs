@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::learn::{CardMsg, LearnMsg, LessonState, NotesMsg};
+use flotilla_app::learn::{CardMsg, LearnMsg, LessonState, NotesMsg, moment_caption};
 use flotilla_course::{KeptMoment, LabNotes};
 use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::lesson::Task;
@@ -196,16 +196,16 @@ pub(in crate::ui::places) fn MomentFigure(props: &MomentFigureProps) -> Html {
         if props.size == FigureSize::Small {
             scene.client = None;
         }
-        Some((Rc::new(scene), session.view()))
+        Some((Rc::new(scene), session))
     });
 
     html! {
-        if let Some((scene, view)) = &*replayed {
+        if let Some((scene, session)) = &*replayed {
             <figure class="kept-moment subcard">
                 <figcaption>
                     <b>{ texts.moment(props.number, &props.moment.at().rounded_in(texts.lang())) }</b>
-                    { view.narration.sentence.say(texts.lang()) }
-                    <span class="sub">{ requests_text(&view.requests, texts.lang()) }</span>
+                    { moment_caption(session, texts.lang()) }
+                    <span class="sub">{ requests_text(&session.view().requests, texts.lang()) }</span>
                 </figcaption>
                 <StillPicture of={subject(ByAddress::new(scene))} />
             </figure>

@@ -91,6 +91,16 @@ impl FlightView {
         }
     }
 
+    pub(crate) fn has_only_no_op(&self) -> bool {
+        let FlightContent::Entries { chips, count: 1 } = &self.content else {
+            return false;
+        };
+        chips
+            .iter()
+            .flatten()
+            .all(|chip| chip.label == Label::new(&[Label::NO_OP]))
+    }
+
     pub const fn client_reply(&self) -> Option<ClientReply> {
         match self.content {
             FlightContent::Operation { reply, .. } => reply,

@@ -149,8 +149,11 @@ pub(crate) fn remove_hidden_parts(scene: &mut Scene) {
 
 fn is_hidden(flight: &FlightView, hidden: PictureParts) -> bool {
     let is_operation = flight.kind.is_none();
+    // Without the logs, a reader cannot tell what a no-op is. It passes for the leader's first heartbeat.
+    let is_heartbeat =
+        flight.is_routine || (hidden.has(PicturePart::Trays) && flight.has_only_no_op());
     hidden.has(PicturePart::Messages)
-        || (flight.is_routine && hidden.has(PicturePart::Heartbeats))
+        || (is_heartbeat && hidden.has(PicturePart::Heartbeats))
         || (is_operation && hidden.has(PicturePart::Client))
 }
 
