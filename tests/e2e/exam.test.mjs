@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { misfits } from "./layout.mjs";
+import { isInSight, misfits } from "./layout.mjs";
 import {
   button, counts, goes, goTo, hasFocus, isMoment, link, moment, reads, region, stand, state, tabTo, words, write,
 } from "./user.mjs";
@@ -32,6 +32,7 @@ walk("typed logs get answers, a proof and a link", async (page) => {
   const own = await moment(page);
 
   await goTo(page, words.exam);
+  await eventually(async () => assert(await button(page, "Show how it is lost").evaluate(isInSight)));
   await field(page).fill("");
   await reads(page.locator("main"), /appear here as you type/);
   await field(page).fill("1 2x3");

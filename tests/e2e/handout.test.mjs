@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { walk } from "./harness.mjs";
+import { isInSight } from "./layout.mjs";
 import { ROOT } from "./site.mjs";
 import { button, goTo, link, reads, region, words } from "./user.mjs";
 
@@ -70,6 +71,7 @@ walk("a lecturer shortens the hour, prints it and presents it", async (page) => 
   const box = (name) => page.getByRole("checkbox", { name, exact: true });
   const length = page.getByRole("main").getByRole("status");
   await goTo(page, words.teach);
+  assert(await link(page, "Start grading").evaluate(isInSight));
   await link(region(page, "Raft in one hour"), "Choose slides").click();
   await reads(length, /^9\d slides, about (5\d|60) minutes$/);
   assert(await box("Electing a leader").evaluate((box) => box.indeterminate));

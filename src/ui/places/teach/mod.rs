@@ -99,11 +99,11 @@ pub(super) fn overview(app: &AppHandle) -> Html {
             title,
             about,
             vec![
-                button(
-                    class,
-                    &texts.present_chapter(title),
-                    present_slides(app, &choice),
-                ),
+                html! {
+                    <button type="button" {class} aria-label={texts.present_chapter(title)} onclick={present_slides(app, &choice)}>
+                        { PresentationTexts::new(lang).present() }
+                    </button>
+                },
                 link(
                     "button",
                     HandoutTexts::new(lang).offer(),
@@ -142,10 +142,15 @@ pub(super) fn overview(app: &AppHandle) -> Html {
             <header>
                 <h2>{ texts.title() }</h2>
                 <p>{ texts.promise() }</p>
-                <OfflineStatus {lang} />
             </header>
             { hour }
             { for chapters }
+            { tile(pictures::worksheet(), texts.worksheets(), texts.worksheets_are(), worksheets.into()) }
+            { tile(pictures::homework(), texts.homework(), texts.homework_is(), vec![
+                link("button", texts.compose(), &Route::Composer),
+                manual::link(ManualTopic::Homework, lang),
+            ]) }
+            { tile(pictures::grades(), texts.grade(), texts.grade_is(), vec![link("button", texts.start_grading(), &Route::Grading)]) }
             { tile(pictures::run(), texts.present(), texts.present_is(), vec![
                 button("", PresentationTexts::new(lang).full_screen(), present),
                 button("", texts.present_tour(), present_tour),
@@ -156,13 +161,8 @@ pub(super) fn overview(app: &AppHandle) -> Html {
                 button("", texts.take_lab(), app.on(|_| Msg::Prepare)),
                 button("", texts.open_lecture(), Callback::from(|_| choose_files())),
             ]) }
-            { tile(pictures::worksheet(), texts.worksheets(), texts.worksheets_are(), worksheets.into()) }
-            { tile(pictures::homework(), texts.homework(), texts.homework_is(), vec![
-                link("button", texts.compose(), &Route::Composer),
-                manual::link(ManualTopic::Homework, lang),
-            ]) }
-            { tile(pictures::grades(), texts.grade(), texts.grade_is(), vec![link("button", texts.start_grading(), &Route::Grading)]) }
             { tile(pictures::site(), texts.host(), texts.host_is(), vec![manual::link(ManualTopic::Hosting, lang)]) }
+            <footer><OfflineStatus {lang} /></footer>
         </main>
     }
 }
