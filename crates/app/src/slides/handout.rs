@@ -8,9 +8,9 @@ use flotilla_text::i18n::Lang;
 
 use super::Slide;
 
-/// The ends of these runs show what no rule's picture does: an old leader goes on but cannot commit, a log is repaired,
-/// and an entry on a majority is overwritten.
-const PRINTED_WITHOUT_FAILURE: [&str; 3] = ["two-leaders", "repaired", "overwritten"];
+/// These runs show what Raft allows, which no rule says: an old leader goes on but cannot commit, and an entry on a
+/// majority is overwritten.
+const PRINTED_WITHOUT_FAILURE: [&str; 2] = ["two-leaders", "overwritten"];
 
 #[derive(Default)]
 pub struct Handout<'s> {

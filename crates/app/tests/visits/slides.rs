@@ -254,7 +254,6 @@ fn handout_shows_what_raft_allows() {
     let printed = Vec::from_iter(rows.iter().map(|row| row.slide.name.as_str()));
     for sequence in [
         ["partition", "two-leaders/majority", "rule/4"],
-        ["repaired/disagree", "repaired/same", "rule/5"],
         ["overwritten/lost", "overwritten/overwritten", "rule/7"],
     ] {
         assert!(
