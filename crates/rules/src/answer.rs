@@ -1,4 +1,4 @@
-//! Completes an answer to *Why?* that blames changed rules. The simulator knows only their names.
+//! Completes an answer to *Why?* that blames changed rules. The simulator knows only their titles.
 
 use flotilla_raft::{Policy, Time};
 use flotilla_simulator::explain::answer::{Cause, Reasoning, WhyQuestion, WhyTarget};

@@ -8,11 +8,10 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::{AskedQuestion, ButtonAttention, DecisionView, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_decision::RuleCheck;
-use flotilla_rules::ChangedRule;
 use flotilla_simulator::explain::answer::{Cause, Reasoning};
 use flotilla_simulator::explain::why::Rounded;
-use flotilla_simulator::explain::wording::{CauseNote, Principle};
-use flotilla_text::i18n::{catalogue, labelled, list};
+use flotilla_simulator::explain::wording::Principle;
+use flotilla_text::i18n::{catalogue, labelled};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -362,14 +361,6 @@ impl Workbench {
     }
 
     fn cause_sentence(&self, cause: &Cause) -> String {
-        // The simulator knows changed rules only by their names in files.
-        if let CauseNote::ChangedRules(policy) = cause.note {
-            let rules = ChangedRule::all(policy, self.run.config.nodes.len(), self.lang);
-            return self
-                .texts()
-                .changed_rules(&list(rules.iter().map(|rule| &rule.title), self.lang));
-        }
-
         let sentence = self.session.timeline(|timeline| {
             let scenario = timeline.run().scenario();
             // The scripts of *Rules* mark their steps as a user's, but the reader took none of them.

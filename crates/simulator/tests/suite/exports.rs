@@ -49,7 +49,7 @@ fn chosen_timeout_names_its_server_and_its_length() {
     assert_eq!(event["nodes"][0], "S2");
     assert_eq!(happening["what"], "timer");
     assert_eq!(happening["lasts_us"], 120_000);
-    assert!(export(text, 1, Format::ShiViz).contains("S2 now lasts 120 ms"));
+    assert!(export(text, 1, Format::ShiViz).contains("S2 now has 20 ms left, of 120 ms in all"));
 }
 
 #[test]

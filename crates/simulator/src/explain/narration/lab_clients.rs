@@ -1,11 +1,11 @@
 //! The sentences about the lab's clients. A search gets one where it begins, and one where a hint ends it.
 
-use flotilla_raft::{Refusal, Span};
+use flotilla_raft::Refusal;
 
 use super::happenings::{of_operation, operation_text};
 use super::{Sentence, requests, short_form};
 use crate::explain::observed::{ClientNews, client_news};
-use crate::explain::wording::{AddedLine, Line};
+use crate::explain::wording::{AddedLine, Line, timeout_chosen};
 use crate::sim::{AddedEvent, ClientFinding, EventId, OperationRecord, OperationStep, World};
 
 /// The sentences for what no happening of the last event tells.
@@ -17,11 +17,7 @@ pub(super) fn of_event(world: &World) -> Vec<Sentence> {
             AddedEvent::WillLoseReply(beside) => {
                 Some(AddedLine::WillLoseReply(world.letter_beside(beside)))
             }
-            AddedEvent::TimeoutChosen(server, lasts) => {
-                let fires = world.server(server)?.election_timer()?.fires;
-                let left = Span::from_millis((fires.since(world.now()).0 + 500) / 1_000);
-                Some(AddedLine::TimeoutChosen(server, lasts, left))
-            }
+            AddedEvent::TimeoutChosen(server, lasts) => timeout_chosen(server, lasts, world),
             AddedEvent::Client(_) => None,
         });
     let lines = client_news(world).filter_map(|(request, news)| of_news(request, news, world));

@@ -1,6 +1,6 @@
 //! The lines of the event log.
 
-use flotilla_raft::{MembershipChange, NodeId, Rule};
+use flotilla_raft::{MembershipChange, NodeId, Rule, Span};
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
 use super::operations::OperationLine;
@@ -77,9 +77,7 @@ pub fn event_lines(world: &World) -> impl Iterator<Item = EventLine> {
 /// `None` if a happening of the same event says the same.
 pub(crate) fn added_event_line(event: &AddedEvent, world: &World) -> Option<EventLine> {
     let (server, line) = match *event {
-        AddedEvent::TimeoutChosen(server, lasts) => {
-            (server, AddedLine::TimeoutChosen(server, lasts))
-        }
+        AddedEvent::TimeoutChosen(server, lasts) => (server, timeout_chosen(server, lasts, world)?),
         AddedEvent::WillLoseReply(beside) => (
             beside,
             AddedLine::WillLoseReply(world.letter_beside(beside)),
@@ -87,6 +85,13 @@ pub(crate) fn added_event_line(event: &AddedEvent, world: &World) -> Option<Even
         AddedEvent::Client(ref event) => return client_line(event, world),
     };
     Some(EventLine::of_texts(move |lang| line.say(lang)).at(server))
+}
+
+/// The time that is left is rounded to whole milliseconds. `None` if the timer does not run.
+pub(crate) fn timeout_chosen(server: NodeId, lasts: Span, world: &World) -> Option<AddedLine> {
+    let fires = world.server(server)?.election_timer()?.fires;
+    let left = Span::from_millis((fires.since(world.now()).0 + 500) / 1_000);
+    Some(AddedLine::TimeoutChosen(server, lasts, left))
 }
 
 fn client_line(event: &ClientEvent, world: &World) -> Option<EventLine> {
