@@ -110,7 +110,7 @@ const VIEWS = {
   "the header's menu": pops((page) => button(page, words.runMenu)),
   "more actions": pops((page) => button(page, words.more)),
   "the clock's menu": pops(clock),
-  "the properties": pops((page) => button(page, /Safe/)),
+  "the properties": pops((page) => button(page, /Guarantees hold/)),
   "the settings of clients": (page) => openSettings(page, "Clients"),
   keys: help(words.keys),
   legend: help(words.legend),
