@@ -70,9 +70,10 @@ const RULES: &[&str] = &[
     "Reason::Withdrawn",
 ];
 
-/// Demands that a text with "never" or "will" is in one of these lists.
+/// Demands that a text with "never" or "will" is in one of these lists. A quoted title, as of a changed rule, promises nothing.
 pub fn demand_check(kind: &'static str, text: &str, run: &Run, verdicts: &mut Verdicts) {
-    let mut words = text.split(|letter: char| !letter.is_alphabetic() && letter != '-');
+    let unquoted = String::from_iter(text.split(['“', '”']).step_by(2));
+    let mut words = unquoted.split(|letter: char| !letter.is_alphabetic() && letter != '-');
     let is_lasting = words.any(|word| matches!(word, "never" | "will" | "Never" | "Will"));
     let is_listed = [PROMISES, FORECASTS, RULES]
         .iter()
