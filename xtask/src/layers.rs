@@ -42,7 +42,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("src/ui/places", "learn exam your_raft teach rules what_if"),
     (
         "src/ui/shell",
-        "keys preferences help file_drop notes notice menu header sheets shortcuts",
+        "keys outside_press preferences help file_drop notes notice menu header sheets shortcuts",
     ),
 ];
 
