@@ -87,7 +87,6 @@ walk("a write that never left is overwritten, and its retry takes effect once", 
   await stores(page, ...Array(5).fill("z: 2"));
   await chips(page, "y=1 outcome unknown", "z=2 ✓ saved");
 
-  await page.locator(".request.is-fold").click();
   await button(page, "Retry: y=1").click();
   await wait(page, 500);
   await chips(page, "y=1 ✓ saved", "z=2 ✓ saved");
@@ -185,7 +184,6 @@ walk("a retry after a lost reply is already saved", async (page) => {
   await button(page, "Lose the next reply").click();
   await button(page, words.write).dblclick();
   await wait(page, 200);
-  await page.locator(".request.is-fold").click();
   await button(page, "Retry: x=1").click();
   await wait(page, 200);
   await chips(page, "x=0 ✓ saved", "x=1 ✓ already saved", "x=2 ✓ saved");

@@ -87,7 +87,9 @@ function cutOrCovered() {
   while (walker.nextNode()) {
     const { data, parentElement } = walker.currentNode;
     const box = parentElement.closest(".entry-mark, .store, .slot, .under-logs > *, .requests, td, th");
-    if (!data.trim() || !box || parentElement.closest(".visually-hidden, .overwritten")) continue;
+    // Only a screen reader gets the words of a thin river.
+    const isUnseen = parentElement.closest(".visually-hidden, .overwritten, .has-thin-rivers .log-river");
+    if (!data.trim() || !box || isUnseen) continue;
 
     const range = document.createRange();
     range.selectNode(walker.currentNode);

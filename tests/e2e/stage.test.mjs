@@ -280,7 +280,7 @@ walk("a win shows its three votes, and no count of copies", async (page) => {
   await stand(page, 0, 'title = "T"\nnetwork.latency = "10ms"\nstep = [{ timeout = "S3" }]');
   await seek(page, 25_000);
   await reads(page.locator(".narration"), /wins term 1 with 3 of 5 votes/);
-  assert.equal((await texts(page)).filter((text) => text === "vote: S3").length, 3);
+  assert.equal((await texts(page)).filter((text) => text === "vote counted").length, 3);
   await counts(page.locator(".copies"), 0);
 }, LAPTOP);
 
