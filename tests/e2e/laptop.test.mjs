@@ -88,10 +88,11 @@ walk("places, Back and Play are reachable in small windows", async (page) => {
   await page.setViewportSize({ width: 820, height: 1100 });
   await isSeen(button(page, words.lab));
   await fromHeader(page, words.details);
-  for (const size of [{ width: 844, height: 390 }, { width: 390, height: 664 }]) {
-    await page.setViewportSize(size);
-    await isSeen(button(page, words.play));
-  }
+  await page.setViewportSize({ width: 844, height: 390 });
+  await isSeen(button(page, words.play));
+  await page.setViewportSize({ width: 390, height: 664 });
+  await button(page, "Close the details").click();
+  await isSeen(button(page, words.play));
 }, LAPTOP);
 
 walk("a second leader moves neither Read nor the faults", async (page) => {

@@ -41,7 +41,7 @@ for (const locale of ["en", "es"]) {
       assert.deepEqual(await places(), atRest, id);
     }
     assert.deepEqual((await boxes(".stage-stand"))[0], client);
-    assert(await page.locator(".client-choice").evaluate(isInSight));
+    assert(await page.locator(".client-name").nth(1).evaluate(isInSight));
     assert.deepEqual(await page.locator(".is-in-water .own-name").allTextContents(), ["S3", "S4"]);
 
     // A second leader moves no control.

@@ -53,7 +53,7 @@ const settings = (...way) => [
 ];
 const VIEWS = ["Cluster", "Messages", "Clients", "Metrics"];
 const ON_A_DESKTOP = [[[], [...VIEWS, words.timers, words.variables, "Legend", words.crashLeader]], [["Story"], TABS], ...settings()];
-const ON_A_PHONE = [[["Cluster"], VIEWS], [["More"], [words.crashLeader]], [["Menu", "Details"], TABS], ...settings("Menu")];
+const ON_A_PHONE = [[["Cluster"], VIEWS], [["More"], [words.crashLeader]], [["Menu", "Story"], TABS], ...settings("Menu")];
 
 const ROLES = ["button", "menuitem", "menuitemradio", "tab", "slider", "textbox", "searchbox", "checkbox"];
 
@@ -125,6 +125,7 @@ walk("a server's menu is not cut off in Spanish", async (page) => {
     await page.setViewportSize(size);
     for (const id of ["S1", "S3"]) {
       await node(page, id).click({ button: "right" });
+      if (size === PHONE.viewport) await page.getByRole("menuitem", { name: `Más para ${id}` }).click();
       const last = page.getByRole("menuitem", { name: "Retirar del clúster" });
       await eventually(async () => assert(await last.evaluate(isInSight), `${id} at ${size.width}`));
       await page.keyboard.press("Escape");

@@ -81,10 +81,11 @@ walk("the lab works by touch on a phone", async (page) => {
   await node(page, "S2").scrollIntoViewIfNeeded();
   const disc = await node(page, "S2").boundingBox();
   await finger("touchStart", { x: disc.x + disc.width / 2, y: disc.y + disc.height / 2 });
-  const pause = page.getByRole("menuitem", { name: words.pauseNode });
-  await pause.waitFor();
+  const fold = page.getByRole("menuitem", { name: /^More for S2/ });
+  await fold.waitFor();
   await finger("touchEnd");
-  await pause.tap();
+  await fold.tap();
+  await page.getByRole("menuitem", { name: words.pauseNode, exact: true }).tap();
   await becomes(page, "S2", "paused");
 
   // The ribbon has no room for the names of moments, so the clock's menu has them.
@@ -93,15 +94,12 @@ walk("the lab works by touch on a phone", async (page) => {
   await seek(page, 1_900_000);
 
   // A tab that is chosen brings its panel into view.
-  for (const name of [words.story, words.networkPanel, words.metrics]) {
-    await openTab(page, name);
-    await eventually(async () => {
+  const endsAbove = (name, limit) =>
+    eventually(async () => {
       const panel = await page.getByRole("tabpanel", { name }).boundingBox();
-      const time = await region(page, words.time).boundingBox();
-      assert(panel.y >= 0 && panel.y + panel.height <= time.y + 1, JSON.stringify({ panel, time }));
+      assert(panel.y >= 0 && panel.y + panel.height <= limit + 1, JSON.stringify({ panel, limit }));
     });
-  }
-  const small = await page.locator("button, [role=button], [role=tab], [role=slider], select").evaluateAll((all) =>
+  const small = () => page.locator("button, [role=button], [role=tab], [role=slider], select").evaluateAll((all) =>
     all
       // A small server and the button of its menu take presses beyond their boxes.
       .filter((one) => one.checkVisibility({ visibilityProperty: true }) && !one.matches("[data-node], [data-menu]"))
@@ -109,7 +107,15 @@ walk("the lab works by touch on a phone", async (page) => {
       .filter(({ box }) => box.width > 0 && (box.width < 33.9 || box.height < 43.9))
       .map(({ name, box }) => `${name}: ${box.width} × ${box.height}`),
   );
-  assert.deepEqual(small, []);
+  for (const name of [words.story, words.networkPanel]) {
+    await openTab(page, name);
+    await endsAbove(name, PHONE.viewport.height);
+  }
+  assert.deepEqual(await small(), []);
+  await button(page, "Close the details").tap();
+  await openTab(page, words.metrics);
+  await endsAbove(words.metrics, (await region(page, words.time).boundingBox()).y);
+  assert.deepEqual(await small(), []);
 
   const ribbon = await page.locator(".ribbon-track").boundingBox();
   const at = (part) => ({ x: ribbon.x + ribbon.width * part, y: ribbon.y + ribbon.height / 2 });
@@ -145,9 +151,13 @@ walk("the essentials stay visible at 200 % zoom and on a phone", async (page) =>
     await node(page, "S1").click();
     await becomes(page, "S1", "down");
     await choose(page, "S1", words.askWhy);
-    // On a phone, the explanation takes the place of the ring.
-    const beside = width > 600 ? nodes : [page.locator("[data-entry='5-1']")];
-    await areInSight(`${where}, with a node selected`, page.locator(".details"), ...beside, write, partition);
+    if (width > 600) {
+      await areInSight(`${where}, with a node selected`, page.locator(".details"), ...nodes, write, partition);
+    } else {
+      // On a phone, the explanation covers all below the headline.
+      for (const part of [".narration", ".details"]) await eventually(async () => assert(await page.locator(part).evaluate(isInSight), part));
+      await button(page, "Close the details").click();
+    }
     await partition.click();
     await areInSight(`${where}, with groups to choose`, ...nodes, button(page, words.apply));
     await button(page, words.apply).click();

@@ -239,7 +239,7 @@ walk("in every language, a partition moves no control of the row, and a reload l
       await page.evaluate(() => window.flotilla.run_until(2_000_000));
       await hasFocus(page.locator("#heal"));
       const where = `${language} at ${width}`;
-      assert(await page.locator(".client-choice > button").last().evaluate(isInSight), where);
+      assert(await page.locator(".client-choice > button, .client-name").last().evaluate(isInSight), where);
       assert.deepEqual(await controls(), before, where);
     }
 

@@ -19,7 +19,7 @@ async function writeAndCrash(page) {
   await node(page, "S3").click();
   await becomes(page, "S3", "down");
   await wait(page, 600);
-  await button(page, /^(Story$|Show the story so far)/).click();
+  await button(page, words.story).click();
   await reads(story(page), /You wrote x=1[^]*x=1 is saved[^]*You crashed S3[^]*wins term/);
 }
 
@@ -49,8 +49,6 @@ walk("the story fits its panel, leads to its moments, and is copied", async (pag
   await button(story(page), /^What if not\?: You wrote/).click();
   await counts(page.locator(".twin"), 2);
 }, { ...LAPTOP, permissions: ["clipboard-read", "clipboard-write"] });
-
-walk("a phone opens the story beside the views", writeAndCrash, PHONE);
 
 walk("Why? keeps its place and its headline", async (page) => {
   await stand(page, 0);
@@ -127,9 +125,7 @@ for (const [name, options] of Object.entries(SEATED_WINDOWS)) {
     const openers = {
       "Why?": () => button(page.locator(".words"), "Why?").click(),
       "a server's name": () => button(region(page, words.logs), "S1").click(),
-      // A phone shows the story's icon from the first action on.
-      "the story": (hasActed) =>
-        hasActed && options.viewport.width <= 600 ? button(page, /^Show the story so far/).click() : openTab(page, words.story),
+      "the story": () => openTab(page, words.story),
     };
 
     await stand(page, 410_000);
@@ -141,7 +137,7 @@ for (const [name, options] of Object.entries(SEATED_WINDOWS)) {
       const before = await seats(page);
 
       for (const [opener, open] of Object.entries(openers)) {
-        await open(hasRequest);
+        await open();
         await page.locator(".details").waitFor();
         // In an upright window, an explanation takes the place of the ring.
         if (options.hasTouch) await counts(node(page, "S1"), 0);

@@ -36,6 +36,8 @@ pub struct DetailsState {
     pub shows_rules: bool,
     /// `true` if it shows the message and all checks of a decision.
     pub unfolds_decision: bool,
+    /// `true` after the user has gone to a moment or a decision from the panel. A phone then keeps the logs in sight.
+    pub shows_moment: bool,
     /// The unfolded section of *Settings*.
     pub subject: Option<SettingsSubject>,
 }
@@ -52,6 +54,7 @@ impl DetailsState {
     pub(crate) fn open_at(&mut self, tab: &str) {
         self.is_open = true;
         self.shows_rules = false;
+        self.shows_moment = false;
         tab.clone_into(&mut self.tab);
     }
 

@@ -174,6 +174,8 @@ impl Turning {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Sheet {
     Help,
+    /// The results of the safety checks. A phone has no badge for them while they hold.
+    Guarantees,
     /// The settings that a task allows, where there is no side panel for them.
     Settings,
     /// Latency and loss of the link between two servers.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use flotilla_app::details::{BRANCH_TREE, EXPORT, SETTINGS};
+use flotilla_app::details::{BRANCH_TREE, EXPORT, SETTINGS, STORY};
 use flotilla_app::learn::LearnMsg;
 use flotilla_app::route::Route;
 use flotilla_app::screen::{Screen, Sheet};
@@ -19,7 +19,8 @@ use crate::ui::places::learn::{ChallengeTexts, SearchTexts};
 use crate::ui::places::teach::{ForecastTexts, fill_screen};
 use crate::ui::texts::{PresentationTexts, RunTexts};
 use crate::ui::views::branches::texts::BranchesTexts;
-use crate::ui::widgets::hooks::RUN;
+use crate::ui::views::story::texts::StoryTexts;
+use crate::ui::widgets::hooks::{RUN, focus_new};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::popover::{Dropdown, menu_panel};
@@ -32,10 +33,17 @@ const HIDE_INVITATION: Text = text!("Hide the invitation to the tour");
 
 pub(super) fn menu(bench: &Rc<Workbench>, preferences: &Preferences) -> Html {
     let name = RunTexts::new(bench.lang).menu();
+    // The lab of a phone has *Settings* and *Story* in here, so the button must not be overlooked.
+    let sign = if bench.is_phone_lab() {
+        name.into()
+    } else {
+        icon(icon::MENU)
+    };
+
     let bench = bench.clone();
     let preferences = preferences.clone();
     let panel = menu_panel(name, move || all_items(&bench, &preferences));
-    html! { <Dropdown id={RUN} class="quiet icon-button" label={name} {panel}>{ icon(icon::MENU) }</Dropdown> }
+    html! { <Dropdown id={RUN} class="quiet icon-button" label={name} {panel}>{ sign }</Dropdown> }
 }
 
 fn all_items(bench: &Workbench, preferences: &Preferences) -> Vec<Item> {
@@ -89,17 +97,26 @@ fn of_header(bench: &Workbench) -> Vec<Item> {
         }));
     }
     if bench.has_settings() {
-        let on_open = bench.app.on(|()| Msg::OpenTab(SETTINGS));
+        let on_open = bench.app.on(|()| {
+            // The list of all groups comes first, whichever was open before.
+            focus_new(format!("tab-{SETTINGS}"));
+            Msg::OpenSettings(None)
+        });
         items.push(Item::new(SettingsTexts::new(bench.lang).title(), on_open));
     }
-    if bench.has_tools() {
-        let details = &bench.arrangement.details;
-        let name = if details.shows_tabs() {
-            texts.close_details()
-        } else {
-            texts.details()
-        };
-        items.push(Item::new(name, details.on_toggle()));
+    let details = &bench.arrangement.details;
+    if bench.is_lab() {
+        let on_open = bench.app.on(|()| Msg::OpenTab(STORY));
+        items.push(Item::new(StoryTexts::new(bench.lang).title(), on_open));
+    } else if details.shows_tabs() && bench.has_tools() {
+        items.push(Item::new(texts.close_details(), details.on_toggle()));
+    } else if bench.has_tools() {
+        items.push(Item::new(texts.details(), details.on_toggle()));
+    }
+    if bench.has_guarantees_in_menu() {
+        items.push(item(bench, texts.safe_so_far(), || {
+            Msg::Sheet(Some(Sheet::Guarantees))
+        }));
     }
     items
 }

@@ -24,6 +24,9 @@ pub(super) fn sheet(bench: &Workbench, preferences: &Preferences) -> Html {
         Sheet::Help => {
             html! { <Help shortcuts={preferences.shortcuts.clone()} picture_key={preferences.key.clone()} {on_close} /> }
         }
+        Sheet::Guarantees => html! {
+            <Dialog title={bench.texts().checked()} class="guarantees" {on_close}>{ bench.guarantees() }</Dialog>
+        },
         Sheet::Settings => html! {
             <Dialog title={SettingsTexts::new(bench.lang).title()} class="form-dialog" {on_close}>{ bench.settings() }</Dialog>
         },

@@ -5,6 +5,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::arrows::move_focus;
+use super::icon::{self, icon};
 use super::popover::close_around;
 
 #[derive(Clone, PartialEq)]
@@ -15,6 +16,8 @@ pub struct Item {
     pub on_pick: Callback<()>,
     /// `false` if a lesson's task forbids it: its menu leaves it out.
     pub is_allowed: bool,
+    /// `true` if it stays in sight in a menu with a fold.
+    is_common: bool,
     begins_group: bool,
     form: ItemForm,
 }
@@ -37,6 +40,7 @@ impl Item {
             barred: None,
             on_pick,
             is_allowed: true,
+            is_common: false,
             begins_group: false,
             form: ItemForm::Line,
         }
@@ -48,6 +52,11 @@ impl Item {
         self
     }
 
+    pub fn common_if(mut self, is_common: bool) -> Self {
+        self.is_common = is_common;
+        self
+    }
+
     /// Draws a rule above the item.
     pub fn beginning(mut self) -> Self {
         self.begins_group = true;
@@ -55,7 +64,12 @@ impl Item {
     }
 
     /// Puts the item into the row of choices with that name, where it reads `short`.
-    pub fn in_row(mut self, row: &'static str, short: &'static str, is_checked: bool) -> Self {
+    pub fn in_row(
+        mut self,
+        row: &'static str,
+        short: impl Into<AttrValue>,
+        is_checked: bool,
+    ) -> Self {
         self.form = ItemForm::InRow {
             row: row.into(),
             short: short.into(),
@@ -82,10 +96,20 @@ impl Item {
     }
 }
 
+/// The item that unfolds all items but the common ones.
+#[derive(Clone, PartialEq)]
+pub struct MenuFold {
+    pub label: AttrValue,
+    /// Names the subjects of these items.
+    pub subjects: AttrValue,
+}
+
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
     pub label: AttrValue,
     pub items: Vec<Item>,
+    #[prop_or_default]
+    pub fold: Option<MenuFold>,
 }
 
 #[component]
@@ -114,17 +138,57 @@ pub fn Menu(props: &MenuProps) -> Html {
         }
     };
 
-    let groups = props
-        .items
-        .chunk_by(|one, next| !next.begins_group && one.row() == next.row());
     html! {
         <div class="menu" role="menu" aria-label={&props.label} {onkeydown} {onpointerdown}>
-            { for groups.map(|items| group(items, &pick)) }
+            if let Some(fold) = props.fold.clone() {
+                <FoldedItems items={props.items.clone()} {fold} {pick} />
+            } else {
+                { groups(&props.items, &pick) }
+            }
         </div>
     }
 }
 
-fn group(items: &[Item], pick: &Callback<(MouseEvent, Callback<()>)>) -> Html {
+/// Gets the press and the callback of its item.
+type PickItem = Callback<(MouseEvent, Callback<()>)>;
+
+#[derive(Properties, PartialEq)]
+struct FoldedItemsProps {
+    items: Vec<Item>,
+    fold: MenuFold,
+    pick: PickItem,
+}
+
+/// The other items take the place of the common ones, so the menu needs no more height. Their rows come first.
+#[component]
+fn FoldedItems(FoldedItemsProps { items, fold, pick }: &FoldedItemsProps) -> Html {
+    let is_unfolded = use_state_eq(|| false);
+    let (common, mut others): (Vec<_>, Vec<_>) =
+        items.iter().cloned().partition(|item| item.is_common);
+    others.sort_by_key(|item| item.row().is_none());
+
+    let onclick = {
+        let is_unfolded = is_unfolded.clone();
+        move |_| is_unfolded.set(!*is_unfolded)
+    };
+    html! {
+        <>
+            if !*is_unfolded { { group(&common, pick) } }
+            <button type="button" class="menu-fold" role="menuitem" tabindex="-1" aria-expanded={is_unfolded.to_string()} {onclick}>
+                { fold.label.clone() }{ icon(icon::DOWN) }
+                if !*is_unfolded { { " " }<small>{ fold.subjects.clone() }</small> }
+            </button>
+            if *is_unfolded { { for others.chunk_by(|one, next| one.row() == next.row()).map(|items| group(items, pick)) } }
+        </>
+    }
+}
+
+fn groups(items: &[Item], pick: &PickItem) -> Html {
+    let groups = items.chunk_by(|one, next| !next.begins_group && one.row() == next.row());
+    groups.map(|items| group(items, pick)).collect()
+}
+
+fn group(items: &[Item], pick: &PickItem) -> Html {
     let row = items[0].row();
     html! {
         <div role="group" class={classes!(row.map(|_| "menu-row"))} aria-label={row.cloned()}>
@@ -134,7 +198,7 @@ fn group(items: &[Item], pick: &Callback<(MouseEvent, Callback<()>)>) -> Html {
     }
 }
 
-fn button(item: &Item, pick: &Callback<(MouseEvent, Callback<()>)>) -> Html {
+fn button(item: &Item, pick: &PickItem) -> Html {
     let on_pick = item.on_pick.clone();
     let onclick = item
         .barred

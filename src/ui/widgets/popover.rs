@@ -7,8 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::menu::{Item, Menu, focus};
+use super::dialog::DialogTexts;
+use super::menu::{Item, Menu, MenuFold, focus};
 use super::point::Point;
+use super::text::use_lang;
 use crate::ui::widgets::dom;
 
 #[derive(Properties, PartialEq)]
@@ -22,6 +24,9 @@ pub(crate) struct DropdownProps {
     pub(crate) label: Option<AttrValue>,
     /// Renders the panel. Called only while the panel is open.
     pub(crate) panel: Callback<(), Html>,
+    /// While there is one, a press calls it and opens nothing.
+    #[prop_or_default]
+    pub(crate) instead: Option<Callback<()>>,
     pub(crate) children: Html,
 }
 
@@ -35,11 +40,17 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
         let panel = panel.clone();
         move |_: Event, is_open| is_open.set(is_shown(&panel))
     });
+    let onclick = props
+        .instead
+        .as_ref()
+        .map(|instead| instead.reform(|event: MouseEvent| event.prevent_default()));
+
     let panel_id = format!("{}-panel", props.id);
+    let opens = props.instead.is_none();
     html! {
         <>
-            <button type="button" id={&props.id} class={props.class} popovertarget={panel_id.clone()}
-                aria-haspopup="true" aria-expanded={is_open.to_string()} aria-label={&props.label} title={&props.label}>
+            <button type="button" id={&props.id} class={props.class} popovertarget={panel_id.clone()} {onclick}
+                aria-haspopup={opens.then_some("true")} aria-expanded={opens.then(|| is_open.to_string())} aria-label={&props.label} title={&props.label}>
                 { props.children.clone() }
             </button>
             <div ref={panel} id={panel_id} class="popover" popover="auto" {ontoggle}>
@@ -75,6 +86,9 @@ pub(crate) struct ContextMenuProps {
     /// In pixels from the corner of the parent element.
     pub(crate) at: Point,
     pub(crate) items: Vec<Item>,
+    /// With a fold, the menu is a sheet that stops below its parent element, and has a button that closes it.
+    #[prop_or_default]
+    pub(crate) fold: Option<MenuFold>,
     pub(crate) on_close: Callback<()>,
     /// Stands between the sentence and the items.
     #[prop_or_default]
@@ -85,6 +99,7 @@ pub(crate) struct ContextMenuProps {
 /// finger that opened it lifts.
 #[component]
 pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
+    let close = DialogTexts::new(use_lang()).close();
     let panel = use_node_ref();
     // The first rendering notes the focused element, because the mounted menu takes the focus.
     let opener = use_memo((), |()| {
@@ -94,6 +109,7 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
         if let Some(panel) = panel.cast::<HtmlElement>() {
             // Fails only for a popover that is open already.
             let _ = panel.show_popover();
+            note_parent_bottom(&panel);
         }
         focus_first(panel);
     });
@@ -115,6 +131,7 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
             }
         }
     };
+    let on_close = leave.reform(|_| ());
     let onkeydown = move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Escape" | "Tab") {
             event.prevent_default();
@@ -126,12 +143,27 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
     html! {
         <>
             <i class="menu-anchor" style={format!("left: {}px; top: {}px", props.at.x as i32, props.at.y as i32)}></i>
-            <div ref={panel} class="popover stage-menu" popover="manual" {onkeydown} {ontoggle}>
+            <div ref={panel} class={classes!("popover", "stage-menu", props.fold.as_ref().map(|_| "has-fold"))} popover="manual" {onkeydown} {ontoggle}>
                 if let Some(about) = &props.about { <p tabindex={items.is_empty().then_some("-1")}>{ about }</p> }
                 { props.children.clone() }
-                if !items.is_empty() { <Menu label={&props.label} {items} /> }
+                if !items.is_empty() { <Menu label={&props.label} {items} fold={props.fold.clone()} /> }
+                if props.fold.is_some() {
+                    <button type="button" class="quiet icon-button sheet-close" aria-label={close} title={close} onclick={on_close}>{ "✕" }</button>
+                }
             </div>
         </>
+    }
+}
+
+/// Tells the style sheet how far down the window the parent element reaches.
+fn note_parent_bottom(panel: &HtmlElement) {
+    if let Some(parent) = panel.parent_element() {
+        let bottom = format!(
+            "{}px",
+            parent.get_bounding_client_rect().bottom().ceil() as i32
+        );
+        // This fails only for a read-only style.
+        let _ = panel.style().set_property("--parent-bottom", &bottom);
     }
 }
 

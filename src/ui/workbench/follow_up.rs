@@ -1,4 +1,4 @@
-//! The question or the button beside the headline.
+//! The question or the button that follows the headline. On a phone, it is the headline's second line.
 
 use flotilla_app::session::{FollowUp, Remedy};
 use flotilla_raft::NodeId;
@@ -8,12 +8,13 @@ use yew::prelude::*;
 
 use super::Workbench;
 use super::actions::ActionTexts;
+use super::main_view::MainView;
 use crate::ui::views::operations::form::OperationKind;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::hooks::{CLUSTER, focus_new};
 
-/// A longer headline leaves a phone no line for a question.
-const PHONE_LETTERS_MAX: usize = 25;
+/// A longer headline takes both lines of a phone. `phone.css` has the least size of its type.
+const PHONE_LINE_LETTERS: usize = 40;
 
 catalogue! {
     /// Buttons. Keep them short.
@@ -31,10 +32,26 @@ impl Workbench {
     /// `None` while the user chooses a cut, and for a question that has no room on a phone.
     fn shown_follow_up(&self) -> Option<&FollowUp> {
         let follow_up = self.view.follow_up.as_ref()?;
-        let lacks_room = self.is_phone_lab()
-            && matches!(follow_up, FollowUp::Question(_))
-            && width_in_letters(&self.view.narration.say(self.lang)) > PHONE_LETTERS_MAX;
+        let lacks_room = matches!(follow_up, FollowUp::Question(_)) && self.fills_phone_lines();
         (self.arrangement.cut.is_none() && !lacks_room).then_some(follow_up)
+    }
+
+    fn fills_phone_lines(&self) -> bool {
+        self.is_phone_lab() && self.headline_letters() > PHONE_LINE_LETTERS
+    }
+
+    /// `true` if the button takes the place of the key under the logs.
+    fn has_follow_up_under_logs(&self) -> bool {
+        self.fills_phone_lines() && self.arrangement.main_view == MainView::Cluster
+    }
+
+    pub(super) fn follow_up_of_headline(&self) -> Option<Html> {
+        self.follow_up()
+            .filter(|_| !self.has_follow_up_under_logs())
+    }
+
+    pub(super) fn follow_up_under_logs(&self) -> Option<Html> {
+        self.follow_up().filter(|_| self.has_follow_up_under_logs())
     }
 
     /// The room that it takes from the headline, in the headline's larger letters.
@@ -44,7 +61,7 @@ impl Workbench {
             .as_deref()
             .map_or(0, width_in_letters);
         match self.shown_follow_up() {
-            Some(FollowUp::Question(_)) if self.is_phone_lab() => 0,
+            _ if self.is_phone_lab() => 0,
             Some(FollowUp::Question(_)) => letters * 3 / 4,
             Some(FollowUp::Remedy(_)) | None => letters,
         }
@@ -68,7 +85,7 @@ impl Workbench {
         })
     }
 
-    pub(super) fn follow_up(&self) -> Option<Html> {
+    fn follow_up(&self) -> Option<Html> {
         let words = self.follow_up_words()?;
         let &FollowUp::Remedy(remedy) = self.shown_follow_up()? else {
             return Some(html! { <p class="next-question" role="status">{ words }</p> });

@@ -62,12 +62,15 @@ use crate::ui::texts::{PageTexts, RunTexts};
 use crate::ui::views::cluster::Stage;
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::operations::form::{OperationForm, use_operation_form};
-use crate::ui::views::stage::headline;
+use crate::ui::views::stage::{headline, named_entries};
 use crate::ui::views::story::RowRequest;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::hooks::{CLUSTER, Loaded, focus, is_touch_screen, use_loaded};
 use crate::ui::widgets::tabs::Tab;
 use crate::ui::widgets::text::Lang;
+
+/// The term and the frame of a chip take the room of so many letters.
+const CHIP_LETTERS: usize = 3;
 
 /// Everything that one rendering of the shown run reads. On a screen without a run, it holds that of the lab.
 #[derive(Clone)]
@@ -149,7 +152,7 @@ pub(crate) fn use_workbench(app: &AppHandle) -> Rc<Workbench> {
             app.send(Msg::PauseForSelection)
         }),
         on_row_request: story::use_row_requests(app),
-        on_mark: why::use_mark_question(app),
+        on_mark: use_callback(app.clone(), |_, app| app.send(Msg::AskAboutDecision)),
         until: use_mut_ref(|| MarkKind::Leader.into()),
         repetition: use_state(|| None),
         picture_settings: use_state(PictureSettings::default),
@@ -184,12 +187,13 @@ impl Workbench {
             self.run.is_trace.then_some("trace"),
             self.is_phone_lab().then_some("of-phone"),
             has_details.then_some("has-details"),
-            self.shares_deck().then_some("shares-deck")
+            self.shares_deck().then_some("shares-deck"),
+            self.has_tall_sheet().then_some("has-tall-sheet")
         );
 
         html! {
             <main key={self.screen.place() as usize} {class} aria-busy={(!is_ready).then_some("true")} style={self.style()}>
-                <div class="words row">{ self.headline() }{ self.why() }{ self.follow_up() }{ self.tour_invitation() }</div>
+                <div class="words row">{ self.headline() }{ self.why() }{ self.follow_up_of_headline() }{ self.tour_invitation() }</div>
                 if !self.has_views_in_header() { { self.view_row() } }
                 if let Some(verdict) = self.verdict() { { verdict.brief() } } else { { warnings(self) } }
                 <div class="deck">
@@ -215,7 +219,7 @@ impl Workbench {
             <div class="view-row">
                 if !self.is_phone_lab() { { self.view_tabs() } }
                 if self.run.is_trace { { self.report_buttons() } }
-                <div class="remark-slot">if self.has_hops() && !self.is_phone_at_start() { { self.story_button() } }{ self.remark() }</div>
+                <div class="remark-slot">if self.has_hops() && !self.arrangement.window.is_phone { { self.story_button() } }{ self.remark() }</div>
                 { self.in_effect() }
             </div>
         }
@@ -226,6 +230,7 @@ impl Workbench {
         let tab = self.arrangement.details.tab.as_deref();
         // The user chooses the groups of a partition in the ring.
         self.arrangement.cut.is_none()
+            && !self.has_tall_sheet()
             && matches!(tab, Some(WHY | STORY))
             && self.arrangement.main_view == MainView::Cluster
     }
@@ -319,17 +324,10 @@ impl Workbench {
             event => Act::SeekEvent(event),
         };
 
-        let sentence = narration.say(self.lang);
-        let names = self.session.names();
-        let renamed = (names != ServerNames::Ids).then(|| names.in_sentence(&sentence, self.lang));
-        let plain = self.invitation().or(renamed);
-        let waits = narration
-            .needs_timeout
-            .then(|| self.texts().needs_timeout());
-        let letters = width_in_letters(plain.as_deref().unwrap_or(&sentence))
-            + self.invitation_letters()
-            + waits.map_or(0, width_in_letters)
-            + self.follow_up_letters();
+        let plain = self.plain_headline();
+        let waits = self.headline_ending();
+        let letters =
+            self.headline_letters() + self.invitation_letters() + self.follow_up_letters();
 
         if self.session.is_challenge() {
             // Its moment may lie between two stops.
@@ -350,6 +348,35 @@ impl Workbench {
                     <button type="button" title={self.texts().narration()} onclick={self.on_act.reform(move |_| act.clone())}>{ words }</button>
                 }
             </p>
+        }
+    }
+
+    /// The words that stand in place of the narration, and have no chips.
+    fn plain_headline(&self) -> Option<String> {
+        let names = self.session.names();
+        let renamed = || names.in_sentence(&self.view.narration.say(self.lang), self.lang);
+        self.invitation()
+            .or_else(|| (names != ServerNames::Ids).then(renamed))
+    }
+
+    fn headline_ending(&self) -> Option<&'static str> {
+        let needs_timeout = self.view.narration.needs_timeout;
+        needs_timeout.then(|| self.texts().needs_timeout())
+    }
+
+    /// The length of the headline, from which the style sheet takes the size of its type.
+    fn headline_letters(&self) -> usize {
+        let sentence = self
+            .plain_headline()
+            .unwrap_or_else(|| self.view.narration.say(self.lang));
+        let letters =
+            width_in_letters(&sentence) + self.headline_ending().map_or(0, width_in_letters);
+
+        // The type of a chip gets no smaller with that of a phone's headline.
+        if self.is_phone_lab() {
+            letters + CHIP_LETTERS * named_entries(&self.view.narration).count()
+        } else {
+            letters
         }
     }
 
@@ -399,7 +426,7 @@ impl Workbench {
             <Stage menus={self.menus()} run={(self.run.id, self.still.0)}
                 selected={self.selected} on_select={&self.on_select} on_pause={&self.on_pause_for_selection}
                 has_explanation={self.has_tools() || self.shows_twins()} answers={answers}
-                has_menus={self.has_server_menus()}
+                has_menus={self.has_server_menus()} is_phone_lab={self.is_phone_lab()}
                 draft={self.arrangement.cut.clone()} on_draft={&self.arrangement.on_cut} />
         }
     }
@@ -448,7 +475,7 @@ impl Workbench {
                 } else if self.loaded >= Loaded::Controls {
                     <Actions menus={self.menus()} groups={Rc::clone(&self.view.groups)} clients={self.session.has_lab_clients().then(|| Rc::clone(&self.view.clients))}
                         arrangement={arrangement.clone()} operation={self.operation.clone()}
-                        is_card={self.is_card()} is_lab={self.is_lab()} {is_in_story} may={may.unwrap_or(AllowedVerbs::Not(Vec::new()))}
+                        is_card={self.is_card()} is_lab={self.is_lab()} has_client_lines={self.has_client_lines()} {is_in_story} may={may.unwrap_or(AllowedVerbs::Not(Vec::new()))}
                         read_from={self.run.read_from} under_load={self.run.under_load} in_chaos={self.run.in_chaos}
                         undo={self.time.undo.clone()} redo={self.time.redo.clone()} on_select={&self.on_select} />
                 }

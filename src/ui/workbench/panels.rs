@@ -192,7 +192,7 @@ impl Workbench {
         };
         html! {
             <Logs logs={ByAddress::new(&self.view.logs)} committed={self.view.committed} {declared} {groups} {beside}
-                decision={self.session.decision_mark()} has_decisions={!run.is_trace} has_key={has_key && self.allows_key()} {legend}
+                decision={self.session.decision_mark()} has_decisions={!run.is_trace} has_key={has_key && self.allows_key()} {legend} remedy={self.follow_up_under_logs()}
                 on_why={self.on_mark()} featured={&self.view.featured} previews_cut={cut.is_some()} outsiders={self.outsiders()} {variables}
                 labels={self.labels()} is_short={self.is_card()} hidden={self.session.hidden()} spotlight={self.session.spotlight()}
                 marks_conflicts={self.session.marks_conflicts()} {foresees} is_moving={!run.under_load } take={self.session.take()}

@@ -1,5 +1,6 @@
 //! The parts that only the lab of a phone has. They need less height than the row of tabs and the banner of a larger window.
 
+use flotilla_app::details::{SETTINGS, is_tool};
 use flotilla_text::i18n::catalogue;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -22,7 +23,7 @@ catalogue! {
 }
 
 /// A phone shows a remark between the table and the form. If it lacks the room there, it lies over the headline instead.
-/// That depends on its words, on the number of servers, and on the notes above the ring.
+/// That depends on its words, on the number of servers, on the notes above the ring, and on an open sheet.
 pub(super) fn place_remark() -> Option<()> {
     const OVER_HEADLINE: &str = "data-over-headline";
     let find = |selector| dom::document()?.query_selector(selector).ok()?;
@@ -35,7 +36,7 @@ pub(super) fn place_remark() -> Option<()> {
         box_of(".of-phone .panel-logs").is_some_and(|table| table.bottom() > place.top() + 1.0);
     let meets_form =
         box_of(".of-phone > .act").is_some_and(|form| place.bottom() > form.top() + 1.0);
-    if !covers_table && !meets_form {
+    if !covers_table && !meets_form && find(".has-tall-sheet").is_none() {
         return Some(());
     }
 
@@ -52,17 +53,39 @@ impl Workbench {
         self.arrangement.window.is_phone && self.is_lab()
     }
 
+    /// `true` if the side panel covers all below the headline. It stays low while the user needs the cluster or *Step*.
+    pub(super) fn has_tall_sheet(&self) -> bool {
+        let Some(tab) = self.arrangement.details.tab.as_deref() else {
+            return false;
+        };
+        if !self.is_phone_lab() || self.arrangement.cut.is_some() {
+            return false;
+        }
+        if is_tool(tab) {
+            return tab == SETTINGS;
+        }
+
+        let shows_moment = self.app.state().details().shows_moment;
+        !shows_moment && self.session.lets_user_decide() != Some(true)
+    }
+
+    /// `true` if each client has a line under the logs, whose name chooses it.
+    pub(super) fn has_client_lines(&self) -> bool {
+        self.arrangement.window.is_phone && self.has_tools() && self.session.has_lab_clients()
+    }
+
     /// `true` if the timers of a race take the place of the logs. The user's own choice of a tab goes first.
     pub(super) fn follows_race(&self) -> bool {
         self.is_phone_lab() && self.arrangement.beside.is_none() && !self.session.tells_of_logs()
     }
 
-    /// A finger cannot hover, so one line says what a tap does, also on a tablet. A phone lends it the line of the requests.
+    /// A finger cannot hover, so one line says what a tap does, also on a tablet. A phone lends it the second line of the requests.
     pub(super) fn phone_hint(&self) -> Html {
         let has_cut = self.arrangement.cut.is_some() || !self.view.cuts.is_empty();
         let needs_hint = self.is_phone_lab() || self.is_lab() && is_touch_screen();
         let shows_ring = self.arrangement.main_view == MainView::Cluster;
-        let is_line_taken = self.is_phone_lab() && !self.view.requests.is_empty();
+        let is_line_taken =
+            self.is_phone_lab() && self.view.requests.len().max(self.view.clients.len()) > 1;
         if !needs_hint || !shows_ring || has_cut || is_line_taken || !self.has_few_actions() {
             return Html::default();
         }

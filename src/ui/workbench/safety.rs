@@ -46,14 +46,29 @@ impl Workbench {
         let checks = self.checks();
         let (class, verdict) = self.safety_verdict();
         let config = self.run.config.clone();
-        let panel = Callback::from(move |()| checks.list(&config));
+        let panel = move |()| {
+            html! {
+                <div role="dialog" aria-label={texts.checked()}>{ checks.list(&config) }</div>
+            }
+        };
+
+        // The live region always exists, so that screen readers announce a violation.
         html! {
             <div class={classes!("safety", class)} role="status" aria-label={texts.safety()}>
-                <Dropdown id="safety" class="quiet" {panel}>
-                    <span>{ verdict }</span>
-                </Dropdown>
+                if !self.has_guarantees_in_menu() {
+                    <Dropdown id="safety" class="quiet" {panel}><span>{ verdict }</span></Dropdown>
+                }
             </div>
         }
+    }
+
+    /// The header of a phone has room only for bad news.
+    pub(crate) fn has_guarantees_in_menu(&self) -> bool {
+        self.is_phone_lab() && self.checks().first_harm().is_none()
+    }
+
+    pub(crate) fn guarantees(&self) -> Html {
+        self.checks().list(&self.run.config)
     }
 
     fn checks(&self) -> Checks {
@@ -155,7 +170,7 @@ impl Checks {
         };
 
         html! {
-            <div class="properties" role="dialog" aria-label={texts.checked()} tabindex="0">
+            <div class="properties" tabindex="0">
                 { for changed_rules.into_iter().map(|rule| self.changed_rule(rule)) }
                 <h2>{ texts.properties() }</h2>
                 <ul>

@@ -10,7 +10,7 @@ use super::Workbench;
 use super::main_view::MainView;
 use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::views::logs::{Beside, BesideContent, BesideTab, Stores, Timers};
-use crate::ui::views::operations::Requests;
+use crate::ui::views::operations::{ClientLines, Requests};
 use crate::ui::widgets::dialog::Dialog;
 
 impl Workbench {
@@ -94,9 +94,15 @@ impl Workbench {
 
     pub(crate) fn requests(&self) -> Html {
         let may = |verb| self.session.allows(&verb);
+        let requests = &self.view.requests;
         html! {
-            if !self.view.requests.is_empty() {
-                <Requests requests={ByAddress::new(&self.view.requests)} clients={self.view.clients.clone()} may_list={self.has_room_under_logs()}
+            if self.has_client_lines() {
+                if !requests.is_empty() || !self.view.clients.is_empty() {
+                    <ClientLines session={self.session.clone()} requests={ByAddress::new(requests)} clients={self.view.clients.clone()}
+                        leader={self.menus().leader()} may_retry={may(Verb::Retry(1))} on_select={&self.on_select} />
+                }
+            } else if !requests.is_empty() {
+                <Requests requests={ByAddress::new(requests)} clients={self.view.clients.clone()} may_list={self.has_room_under_logs()}
                     leader={self.menus().leader()} may_retry={may(Verb::Retry(1))}
                     auto_retry={(may(Verb::AutoRetry(true)) && !self.has_settings()).then_some(self.run.has_auto_retry)} on_select={&self.on_select} />
             }

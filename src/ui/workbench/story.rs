@@ -11,9 +11,6 @@ use crate::ui::views::story::texts::StoryTexts;
 use crate::ui::views::story::{RowRequest, StoryList};
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::checkbox::checkbox;
-use crate::ui::widgets::icon::icon;
-
-const LIST: &str = "M2 3h2v2H2zM6 3h8v2H6zM2 7h2v2H2zM6 7h8v2H6zM2 11h2v2H2zM6 11h8v2H6z";
 
 #[hook]
 pub(super) fn use_row_requests(app: &AppHandle) -> Callback<RowRequest> {
@@ -52,16 +49,13 @@ impl Workbench {
         }
     }
 
-    /// A narrow window shows only its icon.
     pub(super) fn story_button(&self) -> Html {
         let texts = StoryTexts::new(self.lang);
         let onclick = self.app.on(|_| Msg::OpenTab(STORY));
 
         html! {
             <p class="story-opener">
-                <button type="button" title={texts.open()} aria-label={texts.open()} {onclick}>
-                    { icon(LIST) }<span class="if-wide">{ texts.title() }</span>
-                </button>
+                <button type="button" title={texts.open()} aria-label={texts.open()} {onclick}><span>{ texts.title() }</span></button>
             </p>
         }
     }

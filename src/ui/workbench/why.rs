@@ -18,7 +18,6 @@ use yew::prelude::*;
 
 use super::Workbench;
 use super::explanation::ExplanationPanel;
-use crate::ui::browser::AppHandle;
 use crate::ui::views::decision::{self, DecisionCard, DecisionTexts, WhyTab};
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::glossed::glossed;
@@ -40,18 +39,6 @@ catalogue! {
         back(time: &str): "Back to {time}";
         rule: "Raft's rule";
     }
-}
-
-#[hook]
-pub(super) fn use_mark_question(app: &AppHandle) -> Callback<MouseEvent> {
-    use_callback(app.clone(), |_, app| {
-        let act = app
-            .state()
-            .session()
-            .question_of_mark()
-            .map_or(WhyAct::Open, WhyAct::Ask);
-        app.send(Msg::AskWhy(WhyButton::Headline, act));
-    })
 }
 
 impl Workbench {

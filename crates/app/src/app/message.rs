@@ -127,6 +127,8 @@ pub enum Msg {
     /// Switches the tab *Why* between its answer and the rules of Figure 2.
     ShowRules(bool),
     UnfoldDecision(bool),
+    /// Explains the decision that the logs mark.
+    AskAboutDecision,
     ChooseTab(&'static str),
     /// Opens Details at this tab, and moves the focus there.
     OpenTab(&'static str),

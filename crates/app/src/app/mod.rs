@@ -378,7 +378,11 @@ impl App {
             Msg::UnfoldDecision(is_on) => {
                 self.change_details(|details| details.unfolds_decision = is_on)
             }
-            Msg::ShowDetails(is_open) => self.change_details(|details| details.is_open = is_open),
+            Msg::AskAboutDecision => self.ask_about_decision(),
+            Msg::ShowDetails(is_open) => self.change_details(|details| {
+                details.is_open = is_open;
+                details.shows_moment = false;
+            }),
             Msg::ChooseTab(tab) => self.change_details(|details| details.tab = tab.to_owned()),
             Msg::OpenTab(tab) => self.open_tab(tab),
             Msg::OpenSettings(subject) => self.open_settings(subject),
@@ -431,6 +435,7 @@ impl App {
 
     fn act_on_run(&mut self, act: Act) {
         self.uncover_before(&act);
+        self.note_moment_of(&act);
         if let Act::Speed(speed) = act {
             memory::remember_speed(&self.cx.storage, speed);
         }

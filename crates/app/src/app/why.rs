@@ -62,6 +62,30 @@ impl App {
         self.cx.effects.push(PageEffect::Focus(FocusTarget::Answer));
     }
 
+    pub(super) fn ask_about_decision(&mut self) {
+        let question = self.session().question_of_mark();
+        self.ask_why(
+            WhyButton::Headline,
+            question.map_or(WhyAct::Open, WhyAct::Ask),
+        );
+        self.note_moment(true);
+    }
+
+    /// Notes whether the act leads from the open panel to a moment, or back to words.
+    pub(super) fn note_moment_of(&mut self, act: &Act) {
+        match act {
+            Act::SeekEvent(_) | Act::Why(WhyAct::Visit(_, None)) => self.note_moment(true),
+            Act::Why(WhyAct::Return) => self.note_moment(false),
+            _ => {}
+        }
+    }
+
+    fn note_moment(&mut self, shows_moment: bool) {
+        if self.has_tools() && self.details().is_open {
+            self.change_details(|details| details.shows_moment = shows_moment);
+        }
+    }
+
     /// Returns `false` if no answer to a press of *Why?* is open.
     pub(super) fn close_answer(&mut self) -> bool {
         let Some(origin) = self.answer_origin.take() else {

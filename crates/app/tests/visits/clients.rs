@@ -5,7 +5,7 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::composer::ComposerMsg;
 use flotilla_app::session::act::Act;
-use flotilla_app::session::view::{RequestSlot, UndoTarget, request_slots};
+use flotilla_app::session::view::{RequestSlot, UndoTarget, client_lines, request_slots};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_simulator::scenario::{AddedStep, Verb};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
@@ -140,7 +140,10 @@ fn open_write_hides_no_later_result() {
 /// The numbers of the requests under the logs, and the letter of a client that keeps an empty place.
 fn slots(tab: &Tab, room: usize) -> String {
     let view = tab.app.session().view();
-    let slots = request_slots(&view.requests, &view.clients, room);
+    slot_names(&request_slots(&view.requests, &view.clients, room))
+}
+
+fn slot_names(slots: &[RequestSlot<'_>]) -> String {
     let names = slots.iter().map(|slot| match slot {
         RequestSlot::Taken(request) => request.record.number.to_string(),
         RequestSlot::Reserved(letter) => letter.to_string(),
@@ -165,6 +168,34 @@ fn open_requests_follow_the_fixed_places_of_the_clients() {
     }
     assert_eq!(slots(&tab, 4), "4 1 2 3");
     assert_eq!(slots(&tab, 3), "4 1 2");
+}
+
+#[test]
+fn phone_shows_the_chosen_client_and_the_latest_other_sender() {
+    let lines = |tab: &Tab| {
+        let view = tab.app.session().view();
+        slot_names(&client_lines(&view.requests, &view.clients))
+    };
+    let mut tab = Tab::new();
+    tab.run_for(410);
+    tab.act(Act::Do(Verb::Isolate(node(3).into())));
+    assert_eq!(lines(&tab), "A B");
+
+    let clients = tab.app.session().view().clients;
+    write(&mut tab, "1");
+    assert_eq!(lines(&tab), "1 B");
+
+    tab.act(Act::ChooseClient(clients[1].beside));
+    write(&mut tab, "2");
+    assert_eq!(lines(&tab), "1 2");
+
+    tab.act(Act::Do(Verb::Isolate(node(5).into())));
+    let third = tab.app.session().view().clients[2];
+    tab.act(Act::ChooseClient(third.beside));
+    assert_eq!(lines(&tab), "2 C");
+
+    tab.act(Act::ChooseClient(clients[0].beside));
+    assert_eq!(lines(&tab), "1 2");
 }
 
 #[test]

@@ -21,6 +21,8 @@ catalogue! {
         RestartAll: "Restart all";
         AskWhy: "Ask why";
         Deselect: "Deselect";
+        /// Under "More for S3", on a phone. At most two lines of 50 letters.
+        FoldedSubjects: "disk, clock, read, client, pause, distance, snapshot, leadership, membership";
         IsIsolated: "This server is already isolated.";
         IsOnly: "This is the only server.";
         Link: "Link";

@@ -20,7 +20,7 @@ use crate::ui::views::network::texts::NetworkTexts;
 use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::views::operations::form::{OperationForm, OperationKind};
 use crate::ui::views::operations::texts::OperationsTexts;
-use crate::ui::widgets::menu::Item;
+use crate::ui::widgets::menu::{Item, MenuFold};
 use crate::ui::widgets::text::Lang;
 
 /// Later messages overtake a message with this delay, and no election timer runs out.
@@ -171,17 +171,19 @@ impl Menus {
         } else {
             (MenuText::AskWhy, Some(Selection::Node(id)))
         };
+        let is_paused = node.role == RoleView::Paused;
         let mut items = vec![
-            Item::new(select.get(self.lang), on_select.reform(move |()| selection)),
-            self.request(OperationKind::Write, id),
+            Item::new(select.get(self.lang), on_select.reform(move |()| selection)).common_if(true),
+            self.request(OperationKind::Write, id).common_if(true),
             self.request(OperationKind::Read, id),
             self.client(id),
-            self.crash(node).beginning(),
-            self.pause(node),
-            self.isolate(id),
+            self.crash(node).common_if(true).beginning(),
+            self.pause(node).common_if(is_paused),
+            self.isolate(id).common_if(true),
             self.distance(id),
             self.wipe(id),
             self.named(MenuText::TimeOutNow, Verb::Timeout(id.into()))
+                .common_if(!is_paused)
                 .beginning(),
             self.named(MenuText::TakeSnapshot, Verb::Snapshot(id.into())),
         ];
@@ -203,6 +205,14 @@ impl Menus {
             items.remove(0);
         }
         items
+    }
+
+    /// The fold of a server's menu on a phone. It names what a run with all actions has.
+    pub(crate) fn fold_of_server(&self, server: NodeId) -> MenuFold {
+        MenuFold {
+            label: say!(self.lang, "More for {server}", server).into(),
+            subjects: MenuText::FoldedSubjects.get(self.lang).into(),
+        }
     }
 
     /// The leader's menu has a row of the servers to which it can hand over. Another server's has one item.

@@ -45,6 +45,8 @@ pub(crate) struct StageProps {
     pub answers: NodeSet,
     /// `true` if the user can act on the servers.
     pub has_menus: bool,
+    /// `true` in the lab of a phone. The menu of a server then has a fold, and only a second tap opens the details of a client.
+    pub is_phone_lab: bool,
     /// A cut while the user chooses it.
     pub draft: Option<Grouping>,
     pub on_draft: Callback<Grouping>,
@@ -110,7 +112,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     html! {
         <section class="stage" tabindex="-1" aria-label={name.get(lang)}>
             <StageCanvas session={menus.session.clone()} selected={props.selected} answers={props.answers} has_menus={props.has_menus}
-                draft={groups.map(Grouping::groups)} link_ends={link_ends.map(|ends| NodeSet::from_iter(ends.iter().copied()))} {client_card} {on_press} />
+                draft={groups.map(Grouping::groups)} link_ends={link_ends.map(|ends| NodeSet::from_iter(ends.iter().copied()))} {client_card} chooses_first={props.is_phone_lab} {on_press} />
             if let Some(menu) = menu { { menu } }
         </section>
     }
@@ -128,7 +130,7 @@ fn context_menu(
             let is_selected = props.selected == Some(Selection::Node(id));
             let items = menus.of_server(id, is_selected, &props.on_select);
             // The menu may cover the server's name.
-            let about = (!items.is_empty()).then(|| id.to_string().into());
+            let about = (!items.is_empty()).then(|| server_title(props, id).into());
             (id.to_string(), about, items)
         }
         MenuSubject::Link(one, other) => {
@@ -146,12 +148,33 @@ fn context_menu(
         MenuSubject::Server(_) | MenuSubject::Link(..) => Html::default(),
     };
 
+    let fold = match *subject {
+        MenuSubject::Server(id) => props.is_phone_lab.then(|| menus.fold_of_server(id)),
+        MenuSubject::Link(..) | MenuSubject::Message(..) => None,
+    };
+
     let deselect = deselect_message(props, subject);
     let on_close = on_close.reform(move |()| deselect.emit(()));
     html! {
         if about.is_some() || !items.is_empty() {
-            <ContextMenu {label} {about} {at} {items} {on_close}>{ fields }</ContextMenu>
+            <ContextMenu {label} {about} {at} {items} {fold} {on_close}>{ fields }</ContextMenu>
         }
+    }
+}
+
+/// A phone's sheet is far from the server, so it repeats the label.
+fn server_title(props: &StageProps, id: NodeId) -> String {
+    let Menus { nodes, lang, .. } = &props.menus;
+    let texts = SceneTexts::new(*lang);
+    match nodes.iter().find(|node| node.id == id) {
+        Some(node) if props.is_phone_lab => {
+            format!(
+                "{id} · {} · {}",
+                texts.role(node.role),
+                texts.term(node.term)
+            )
+        }
+        _ => id.to_string(),
     }
 }
 

@@ -156,8 +156,9 @@ pub(crate) struct TableRun {
     pub has_thin_rivers: bool,
 }
 
-/// The line under the logs has one voice at a time: a decision, the words of the column beside the logs, or the key.
+/// The line under the logs has one voice at a time: a button, a decision, the words of the column beside the logs, or the key.
 pub(crate) struct UnderLogs {
+    pub remedy: Option<Html>,
     pub decision: Option<TableDecision>,
     pub key: Html,
     /// The button at its end.

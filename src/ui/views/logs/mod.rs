@@ -81,6 +81,8 @@ pub(crate) struct LogsProps {
     pub(crate) has_key: bool,
     /// A button for the end of that line.
     pub(crate) legend: Html,
+    /// A button that takes the whole line.
+    pub(crate) remedy: Option<Html>,
     pub(crate) on_why: Option<Callback<MouseEvent>>,
     /// The groups between which rivers run.
     pub(crate) groups: Rc<[NodeSet]>,
@@ -299,6 +301,7 @@ impl ServerLogs {
 
         let has_line = props.has_decisions || props.has_key || props.legend != Html::default();
         has_line.then(|| UnderLogs {
+            remedy: props.remedy.clone(),
             decision: mark.map(|mark| self.decision(mark)),
             key: html! { if props.has_key { { key(&props.logs, shows_variables, self.texts.lang()) } } },
             legend: props.legend.clone(),

@@ -207,7 +207,7 @@ struct FoldedTable<'a> {
     cells: BesideCells,
     /// The lines that lie furthest on.
     lines: CommitLines,
-    /// `false` if "committed" has no room in the line of the title. Its index then gets a tick instead.
+    /// `false` if "committed" has no room in the line of the title. It then follows its index, or the index gets a tick.
     has_high_marks: bool,
     /// Takes the first index to open, or `None` to follow the ends of the logs again.
     on_open: UseStateSetter<Option<u64>>,
@@ -300,11 +300,14 @@ impl FoldedTable<'_> {
         }
     }
 
-    /// `true` if *Variables* has taken the place of the logs, as on a phone. Its headings need the height of the line under them.
+    /// `true` if the column beside the logs has taken their place, as on a phone.
+    const fn has_no_entries(&self) -> bool {
+        !self.measures.has_room_beside && self.measures.beside_width.is_some()
+    }
+
+    /// The headings of *Variables* then need the height of the line under the rows.
     fn has_only_variables(&self) -> bool {
-        !self.measures.has_room_beside
-            && self.measures.beside_width.is_some()
-            && !self.content.groups().is_empty()
+        self.has_no_entries() && !self.content.groups().is_empty()
     }
 
     fn decision(&self) -> Option<&TableDecision> {
@@ -316,10 +319,13 @@ impl FoldedTable<'_> {
         let under = self.content.under.as_ref()?;
         let column = self.content.column.as_ref().zip(self.measures.beside_width);
         let line = column.and_then(|(column, _)| column.line.as_ref());
-        let words = match (line, self.decision()) {
-            (Some(line), decision) if line.is_urgent || decision.is_none() => line.words.clone(),
-            (_, Some(decision)) => decision.line(),
-            (_, None) => under.key.clone(),
+        let words = match (line, &under.remedy, self.decision()) {
+            (Some(line), ..) if line.is_urgent => line.words.clone(),
+            (_, Some(remedy), _) => remedy.clone(),
+            (_, None, Some(decision)) => decision.line(),
+            (Some(line), None, None) => line.words.clone(),
+            (None, None, None) if self.has_no_entries() => Html::default(),
+            (None, None, None) => under.key.clone(),
         };
 
         let class = classes!(
@@ -385,8 +391,9 @@ impl FoldedTable<'_> {
             (self.lines.committed > 0 && first <= self.lines.committed).then_some("committed"),
             self.emphasis(column)
         );
+        let mark = self.low_mark(column);
         html! {
-            <th scope="col" {class}>
+            <th scope="col" {class} data-mark={mark}>
                 if first == last {
                     <span class="number">{ numbers }</span>
                     if differs { <span class="visually-hidden">{ " " }{ self.texts.differs() }</span> }
@@ -397,6 +404,18 @@ impl FoldedTable<'_> {
                 if self.has_high_marks { { commit_line(self.lines, column) } }
             </th>
         }
+    }
+
+    /// The word "committed" after the last index, if the logs end there and leave it room.
+    fn low_mark(&self, column: &RangeInclusive<u64>) -> Option<String> {
+        let last = *column.end();
+        let words = self.texts.committed_columns();
+        let after = &self.columns()[columns_up_to(self.columns(), last)..];
+        let room = total_width(after) + self.measures.rest;
+
+        let ends_logs = last == self.lines.committed && last == *self.content.span.end();
+        let has_room = room > ARROW_WIDTH + SMALL_LETTER * width_in_letters(words) as f64;
+        (!self.has_high_marks && ends_logs && has_room).then(|| format!("← {words}"))
     }
 
     /// Both banks begin level, where the stage's river meets them.

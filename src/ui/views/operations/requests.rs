@@ -11,7 +11,7 @@ use flotilla_app::session::view::{
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{Operation, Response};
-use flotilla_simulator::sim::{OperationFailure, Outcome, RequestState};
+use flotilla_simulator::sim::{ClientLetter, OperationFailure, Outcome, RequestState};
 use flotilla_text::i18n::{Lang, labelled};
 use yew::prelude::*;
 
@@ -89,9 +89,11 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
         .map(|is_on| checkbox(texts.auto_retry(), is_on, &on_switch));
     let folded_switch = switch.take_if(|_| !is_wide);
 
-    // Beside the clients' slots, the count has room only to warn of open requests.
-    let has_summary = !has_clients || open_count(&folded) > 0;
-    let summary = has_summary.then(|| summary(&folded, is_wide, texts));
+    let summary = if has_clients {
+        open_summary(&folded, texts)
+    } else {
+        Some(summary(&folded, is_wide, texts))
+    };
 
     let chips = RequestChips {
         leader: props.leader,
@@ -104,7 +106,7 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
         <section ref={root} class={classes!("requests", has_clients.then_some("of-clients"), is_list.then_some("is-list"))}
             style={format!("--slots: {room}")} {role} aria-label={texts.requests()}>
             <ol ref={list} class="request-list" tabindex="-1">
-                <>{ for slots.iter().map(|&slot| chips.slot(slot)) }</>
+                <>{ for slots.iter().map(|&slot| chips.slot(slot, letter_mark)) }</>
                 if !folded.is_empty() || folded_switch.is_some() { { fold(folded, summary, folded_switch, is_wide, is_twin, chips.clone()) } }
             </ol>
             { switch }
@@ -119,12 +121,18 @@ fn slots_in_line(width: f64, clients: usize) -> usize {
     fitting.max(clients.clamp(1, clients_max))
 }
 
-/// The class and the status of the chip that holds these requests.
-fn summary(
+/// The class and the status of the chip that holds some requests.
+type FoldSummary = (Option<&'static str>, String);
+
+/// Beside the requests of clients, the count has room only to warn of open ones.
+pub(super) fn open_summary(
     requests: &[RequestView],
-    is_wide: bool,
     texts: OperationsTexts,
-) -> (Option<&'static str>, String) {
+) -> Option<FoldSummary> {
+    (open_count(requests) > 0).then(|| summary(requests, false, texts))
+}
+
+fn summary(requests: &[RequestView], is_wide: bool, texts: OperationsTexts) -> FoldSummary {
     let open = open_count(requests);
     let are_saved = requests.iter().all(|RequestView { record, flaw, .. }| {
         flaw.is_none() && !record.operation.is_read() && matches!(record.outcome, Outcome::Ok(_))
@@ -153,9 +161,9 @@ fn open_count(requests: &[RequestView]) -> usize {
         .count()
 }
 
-fn fold(
+pub(super) fn fold(
     requests: Vec<RequestView>,
-    summary: Option<(Option<&'static str>, String)>,
+    summary: Option<FoldSummary>,
     switch: Option<Html>,
     is_wide: bool,
     is_twin: bool,
@@ -199,24 +207,29 @@ impl RequestChips {
     pub(super) fn list(&self, requests: &[&RequestView]) -> Html {
         html! {
             <ol class="request-list" onclick={|event: MouseEvent| close_around(&event)}>
-                { for requests.iter().map(|request| self.chip(request)) }
+                { for requests.iter().map(|request| self.chip(request, letter_mark)) }
             </ol>
         }
     }
 
-    fn slot(&self, slot: RequestSlot<'_>) -> Html {
+    /// `sender` renders the client.
+    pub(super) fn slot(
+        &self,
+        slot: RequestSlot<'_>,
+        sender: impl Fn(ClientLetter) -> Html,
+    ) -> Html {
         match slot {
-            RequestSlot::Taken(request) => self.chip(request),
+            RequestSlot::Taken(request) => self.chip(request, sender),
             RequestSlot::Reserved(letter) => html! {
                 <li key={letter.to_string()} class="is-reserved">
-                    <span class="client-letter">{ letter.to_string() }</span>
+                    { sender(letter) }
                     <small>{ ClientTexts::new(self.lang).no_request() }</small>
                 </li>
             },
         }
     }
 
-    fn chip(&self, request: &RequestView) -> Html {
+    fn chip(&self, request: &RequestView, sender: impl Fn(ClientLetter) -> Html) -> Html {
         let texts = OperationsTexts::new(self.lang);
         let record = &request.record;
         let number = record.number;
@@ -236,7 +249,7 @@ impl RequestChips {
 
         html! {
             <li key={number} {class}>
-                if let Some(letter) = letter { <span class="client-letter">{ letter.to_string() }</span> }
+                { letter.map(sender) }
                 <button type="button" class="request" onclick={self.on_select.reform(move |_| Some(Selection::Operation(number)))}>
                     <b><bdi>{ &*name }</bdi></b>{ " " }<small>{ status(request, texts) }</small>
                 </button>
@@ -247,6 +260,10 @@ impl RequestChips {
             </li>
         }
     }
+}
+
+fn letter_mark(letter: ClientLetter) -> Html {
+    html! { <span class="client-letter">{ letter.to_string() }</span> }
 }
 
 /// Lists each request with its status: `x=1: ✓ saved · x=2: waits for S1`.

@@ -15,14 +15,8 @@ const SIGN: f64 = 1.6;
 const MARGIN: f64 = 0.3;
 
 impl Stand {
-    /// The belief comes in words, and as the name of a server. The form's client has a dark outline, as its button is dark.
-    pub fn draw(
-        &self,
-        brush: Brush,
-        client: &ClientView,
-        [belief, server]: [&str; 2],
-        texts: ClientTexts,
-    ) {
+    /// The form's client has a dark outline, as its button is dark.
+    pub fn draw(&self, brush: Brush, client: &ClientView, belief: &str, texts: ClientTexts) {
         let Brush { pen, sizes } = brush;
         let theme = pen.theme;
         let text = sizes.text;
@@ -31,7 +25,7 @@ impl Stand {
         let lines = match self.form {
             StandForm::Wide => vec![belief.to_owned()],
             StandForm::Tall => wrapped(belief, (2.0 * self.size.0 / text).ceil() as usize),
-            StandForm::Narrow => vec![server.to_owned()],
+            StandForm::Name => Vec::new(),
         };
 
         // A long translation widens the card a little.
@@ -52,11 +46,7 @@ impl Stand {
             .moved(0.0, -LINE * text * lines.len() as f64 / 2.0);
         self.name(brush, first, client, texts);
         for (number, line) in lines.iter().enumerate() {
-            let mut at = first.moved(0.0, LINE * text * (number + 1) as f64);
-            if self.form == StandForm::Narrow {
-                brush.star(at.moved(-0.8 * text, 0.0), 0.04 * text, false);
-                at = at.moved(0.45 * text, 0.0);
-            }
+            let at = first.moved(0.0, LINE * text * (number + 1) as f64);
             pen.write(line, at, font, &theme.muted);
         }
 
@@ -77,8 +67,7 @@ impl Stand {
         let letter = client.letter.to_string();
         let name = match self.form {
             StandForm::Wide if client.is_proxy => texts.proxy_label(&letter),
-            StandForm::Wide | StandForm::Tall => texts.label(&letter),
-            StandForm::Narrow => letter,
+            StandForm::Wide | StandForm::Tall | StandForm::Name => texts.label(&letter),
         };
 
         let font = Font::Bold(text);

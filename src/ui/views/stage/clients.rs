@@ -25,12 +25,12 @@ impl Frame<'_> {
 
     fn placed_client(&self, brush: Brush, client: &ClientView, stand: &Stand) {
         let texts = ClientTexts::new(self.lang);
-        let (long, short) = match (client.leader(), client.asks) {
-            (Some(leader), _) => (texts.believes(&leader.to_string()), leader.to_string()),
-            (None, Some(asked)) => (texts.asks(&asked.to_string()), format!("{asked}?")),
-            (None, None) => (texts.knows_no_leader().to_owned(), "?".to_owned()),
+        let belief = match (client.leader(), client.asks) {
+            (Some(leader), _) => texts.believes(&leader.to_string()),
+            (None, Some(asked)) => texts.asks(&asked.to_string()),
+            (None, None) => texts.knows_no_leader().to_owned(),
         };
-        stand.draw(brush, client, [&long, &short], texts);
+        stand.draw(brush, client, &belief, texts);
     }
 
     pub fn reply(&self, brush: Brush, middle: Point, reply: ClientReply) {

@@ -10,23 +10,27 @@ use crate::ui::widgets::theme::term_style;
 
 pub(crate) fn headline(narration: &Narration, lang: Lang) -> Html {
     let sentence = narration.say(lang);
-    let of_event = narration.sentence.entry();
-    let of_event = of_event.map(|(text, fate)| (text, fate, narration.term));
-    let of_rest = narration
-        .sentence
-        .rest()
-        .into_iter()
-        .flat_map(RestingHeadline::entries);
-
     let mut parts = Vec::new();
     let mut remainder = sentence.as_str();
-    for (text, fate, term) in of_event.into_iter().chain(of_rest) {
+    for (text, fate, term) in named_entries(narration) {
         if let Some((before, after)) = remainder.split_once(text) {
             parts.extend([Html::from(before), entry_chip(text, fate, term)]);
             remainder = after;
         }
     }
     html! { <span><>{ for parts }</>{ remainder }</span> }
+}
+
+/// The text, the fate and the term of each entry that becomes a chip.
+pub(crate) fn named_entries(
+    narration: &Narration,
+) -> impl Iterator<Item = (&str, EntryFate, Term)> {
+    let of_event = narration.sentence.entry();
+    let of_event = of_event.map(|(text, fate)| (text, fate, narration.term));
+    let rest = narration.sentence.rest();
+    of_event
+        .into_iter()
+        .chain(rest.into_iter().flat_map(RestingHeadline::entries))
 }
 
 /// An entry within a sentence.

@@ -19,6 +19,10 @@ use crate::ui::widgets::theme::Theme;
 
 /// The height of a line, at text size 1.
 const LINE: f64 = 1.3;
+/// The room for the chevron after the first line, at text size 1.
+const CHEVRON: f64 = 1.6;
+/// The lines of a column beneath a disc.
+const COLUMN_LINES: usize = 2;
 
 /// The middle, the width and the height of a part of a label.
 pub(super) type LabelBox = (Point, f64, f64);
@@ -65,6 +69,8 @@ pub(super) struct ServerLabel {
     lines: Vec<LabelLine>,
     /// Level with the first line, and as far from the seat as the disc's edge.
     start: Point,
+    /// `true` beneath the disc. There the notes form a second column.
+    is_beneath: bool,
     /// 1 on the right of the disc, and -1 on its left.
     side: f64,
     /// The width between the start and the stage's edge.
@@ -105,9 +111,14 @@ impl Frame<'_> {
         let top = middle.y - line / 2.0 * (count - 1.0).min(2.0);
         let top = top.min(layout.size.1 - line * (count - 0.5));
 
-        let side = (middle.x - seat.x).signum();
-        let radius = sizes.radius(self.motions.size(server));
-        let start = Point::new(seat.x + side * radius, top);
+        let side = layout.side(seat);
+        let is_beneath = layout.has_label_beneath(seat);
+        let start = if is_beneath {
+            middle.moved(-side * sizes.label().0 / 2.0, -line / 2.0)
+        } else {
+            let radius = sizes.radius(self.motions.size(server));
+            Point::new(seat.x + side * radius, top)
+        };
         let room = if side < 0.0 {
             start.x
         } else {
@@ -116,6 +127,7 @@ impl Frame<'_> {
         ServerLabel {
             lines,
             start,
+            is_beneath,
             side,
             room,
             sizes,
@@ -206,17 +218,19 @@ impl ServerLabel {
             Anchor::Start
         };
         for (number, (text, kind)) in self.lines.iter().enumerate() {
-            let at = self.start.moved(
-                self.side * self.gap(text),
-                LINE * sizes.text * number as f64,
-            );
+            let at = self
+                .line_start(number)
+                .moved(self.side * self.gap(text, number == 0 && has_menu), 0.0);
             pen.write_at(anchor, text, at, kind.font(sizes), kind.colour(pen.theme));
         }
 
         if has_menu {
-            let end = self.lines.first().map_or(self.gap(""), |(text, kind)| {
-                self.gap(text) + pen.measure(text, kind.font(sizes))
-            });
+            let end = self
+                .lines
+                .first()
+                .map_or(self.gap("", true), |(text, kind)| {
+                    self.gap(text, true) + pen.measure(text, kind.font(sizes))
+                });
             let chevron = self.start.moved(self.side * (end + 0.7 * sizes.text), 0.0);
             let (colour, width) = match self.lines.first() {
                 Some((_, LineKind::Follower)) => (&pen.theme.muted, 1.4),
@@ -227,9 +241,47 @@ impl ServerLabel {
         }
     }
 
+    /// A second column with more than two lines grows upwards.
+    fn line_start(&self, number: usize) -> Point {
+        let line = LINE * self.sizes.text;
+        let first_column = self.role_and_term().count();
+        if !self.is_beneath || number < first_column {
+            return self.start.moved(0.0, line * number as f64);
+        }
+
+        let above = first_column.max(self.lines.len().saturating_sub(COLUMN_LINES));
+        self.start.moved(
+            self.side * self.first_column_width(),
+            line * (number as f64 - above as f64),
+        )
+    }
+
+    fn role_and_term(&self) -> impl Iterator<Item = &LabelLine> {
+        self.lines.iter().take_while(|(_, kind)| {
+            matches!(
+                kind,
+                LineKind::Role | LineKind::Follower | LineKind::Term(_)
+            )
+        })
+    }
+
+    /// It includes the chevron, and the gap before the second column.
+    fn first_column_width(&self) -> f64 {
+        let widths = self.role_and_term().map(|(text, kind)| {
+            let is_term = matches!(kind, LineKind::Term(_));
+            let chevron = if is_term { 0.0 } else { CHEVRON };
+            LETTER_WIDTH * width_in_letters(text) as f64 + chevron
+        });
+        (widths.fold(0.0, f64::max) + 0.6) * self.sizes.text
+    }
+
     /// The gap before a line has room for an outline around the disc. It shrinks if the line would leave the stage.
-    fn gap(&self, line: &str) -> f64 {
-        let width = LETTER_WIDTH * self.sizes.text * width_in_letters(line) as f64;
+    fn gap(&self, line: &str, has_chevron: bool) -> f64 {
+        if self.is_beneath {
+            return 0.0;
+        }
+        let chevron = if has_chevron { CHEVRON } else { 0.0 };
+        let width = (LETTER_WIDTH * width_in_letters(line) as f64 + chevron) * self.sizes.text;
         (self.room - width - 2.0).clamp(0.0, 8.0 * self.sizes.unit.max(1.0))
     }
 
@@ -240,6 +292,18 @@ impl ServerLabel {
         let before_restart = lines
             .take_while(|(_, kind)| *kind != LineKind::Restart)
             .count();
+
+        if self.is_beneath {
+            let whole @ (middle, width, height) = self.box_of(0.0, COLUMN_LINES as f64);
+            if before_restart == count {
+                return (whole, None);
+            }
+
+            let first = self.first_column_width();
+            let menu = middle.moved(self.side * (first - width) / 2.0, 0.0);
+            let restart = middle.moved(self.side * first, 0.0);
+            return ((menu, first, height), Some((restart, width, height)));
+        }
 
         // A single line is too low a target, so the box grows upwards.
         let end = before_restart.max(1) as f64;

@@ -22,6 +22,8 @@ const CHANNEL: f64 = 26.0;
 const FOOT: f64 = 32.0;
 /// A lower stage cannot spare that strip.
 const LOW: f64 = 300.0;
+/// A narrower stage is that of a phone.
+pub(super) const PHONE_WIDTH: f64 = 430.0;
 /// With more servers, numbers replace the marks of votes, and ways may pass over discs.
 pub(super) const FEW_SERVERS: usize = 9;
 /// A curve's control point lies at such a part of the way to the centre. The first that avoids the servers wins.
@@ -67,13 +69,7 @@ pub(super) struct Layout {
 impl Layout {
     /// The rivers end in the `mouths`, if there is one for each.
     pub fn of(scene: &Scene, size: (f64, f64), groups: &[NodeSet], mouths: &[Mouth]) -> Self {
-        let client = if scene.client.is_none() || scene.hidden.has(PicturePart::Client) {
-            ClientLook::Hidden
-        } else if scene.is_lab || scene.client.as_ref().is_some_and(|client| !client.has_seat) {
-            ClientLook::Sign
-        } else {
-            ClientLook::TwoLines
-        };
+        let client = client_look(scene, size.0);
         let foot = if scene.is_lab && size.1 >= LOW {
             FOOT
         } else {
@@ -122,7 +118,7 @@ impl Layout {
     fn seated(count: usize, size: (f64, f64), sizes: Sizes) -> Self {
         let radius = sizes.radius(1.0);
         let margin = (8.0 * sizes.unit).min(8.0);
-        let edge = if sizes.client == ClientLook::Sign {
+        let edge = if matches!(sizes.client, ClientLook::Sign | ClientLook::Cards) {
             2.0
         } else {
             margin
@@ -130,7 +126,11 @@ impl Layout {
         let client = Point::new(size.0 / 2.0, size.1 - edge - sizes.pill().1 / 2.0);
         // A star or a row of votes stands above a disc.
         let top = radius + 16.0 * sizes.unit + margin / 2.0;
-        let bottom = size.1 - sizes.pill().1 - radius - 1.5 * edge;
+        let bottom = if has_labels_beneath(count, sizes) {
+            size.1 - sizes.label().1 - radius
+        } else {
+            size.1 - sizes.pill().1 - radius - 1.5 * edge
+        };
 
         let angles = (0..count).map(|seat| angle(seat as f64 + 0.5, count));
         let most = |of: fn(f64) -> f64| angles.clone().map(of).fold(0.0, f64::max);
@@ -262,8 +262,29 @@ impl Layout {
         }
     }
 
-    /// The middle of the room for a label. At the top and the bottom of the ring, it leans away from the neighbours.
+    /// `true` for the two lowest seats, if their labels stand beneath them.
+    pub fn has_label_beneath(&self, seat: Point) -> bool {
+        let count = self.seats.len();
+        has_labels_beneath(count, self.sizes) && seat.y > self.on_ring(angle(0.5, count)).y - 1.0
+    }
+
+    /// The middle of the room for a label.
     pub fn label(&self, seat: Point) -> Point {
+        if !self.has_label_beneath(seat) {
+            return self.beside(seat);
+        }
+
+        // It begins under the inner edge of the disc.
+        let (width, height) = self.sizes.label();
+        let radius = self.sizes.radius(1.0);
+        seat.moved(
+            self.side(seat) * (width / 2.0 - radius - 0.5 * self.sizes.text),
+            radius + height / 2.0,
+        )
+    }
+
+    /// The middle of a label's room beside a disc. At the top and the bottom of the ring, it leans away from the neighbours.
+    pub fn beside(&self, seat: Point) -> Point {
         let steepness = (seat.y - self.centre.y) / self.radii.1.max(1.0);
         let aside = self.sizes.radius(0.5) + self.sizes.label().0 / 2.0;
         seat.moved(self.side(seat) * aside, 10.0 * steepness.powi(5))
@@ -272,8 +293,14 @@ impl Layout {
     /// The room for the four lines of a server that is down or has lost its majority.
     pub fn longest_label(&self, seat: Point) -> Area {
         let text = self.sizes.text;
-        let middle = self.label(seat).moved(0.0, 0.6 * text);
-        (middle, (self.sizes.label().0, 5.0 * text))
+        let (width, height) = self.sizes.label();
+        let label = self.label(seat);
+        if self.has_label_beneath(seat) {
+            let middle = label.moved(self.side(seat) * width / 2.0, 0.0);
+            (middle, (2.0 * width, height))
+        } else {
+            (label.moved(0.0, 0.6 * text), (width, 5.0 * text))
+        }
     }
 
     pub fn label_distance(&self, of: usize, point: Point) -> f64 {
@@ -406,6 +433,29 @@ impl Layout {
         });
         best.unwrap_or(curves[0])
     }
+}
+
+pub(super) fn client_look(scene: &Scene, width: f64) -> ClientLook {
+    let client = scene.client.as_ref();
+    let Some(client) = client.filter(|_| !scene.hidden.has(PicturePart::Client)) else {
+        return ClientLook::Hidden;
+    };
+
+    // The shared seat and the buttons *Time out* stand where the lowest labels would go.
+    let is_foot_free =
+        !client.has_seat && !scene.servers.iter().any(|server| server.offers_timeout);
+    if scene.is_lab && is_foot_free && width < PHONE_WIDTH {
+        ClientLook::Cards
+    } else if scene.is_lab || !client.has_seat {
+        ClientLook::Sign
+    } else {
+        ClientLook::TwoLines
+    }
+}
+
+/// Two servers sit side by side, and have room below them for clients.
+fn has_labels_beneath(count: usize, sizes: Sizes) -> bool {
+    sizes.client == ClientLook::Cards && sizes.has_labels && count > 2
 }
 
 const fn position_count(servers: usize) -> usize {

@@ -51,7 +51,7 @@ use frame::{Attention, side_number};
 pub(crate) use gestures::PRESENTED_SERVER;
 use gestures::{Gestures, HeldPointer, server_of};
 pub(crate) use harm::harm_picture;
-pub(crate) use headline::{entry_chip, headline};
+pub(crate) use headline::{entry_chip, headline, named_entries};
 use marks::Brush;
 use player::{MENU_BUTTON, MenuOpener, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip};
 use river::Mouth;
@@ -116,6 +116,9 @@ pub(crate) struct StageCanvasProps {
     /// Renders the card of the client beside a server. Without it, the clients take no presses.
     #[prop_or_default]
     pub client_card: Option<Callback<NodeId, Html>>,
+    /// `true` if the first press on a client only chooses it, and the second opens its card.
+    #[prop_or_default]
+    pub chooses_first: bool,
     pub on_press: Callback<Press>,
 }
 
@@ -340,9 +343,11 @@ fn client_button(
         event.stop_propagation();
         Press::Client(beside)
     });
+    // The press then reaches only the handler above, which chooses the client.
+    let instead = (props.chooses_first && !client.is_chosen).then(Callback::noop);
     html! {
         <div key={beside.index()} class={classes!("stage-stand", is_right.then_some("is-right"))} {style} {onclick} onpointermove={|event: PointerEvent| event.stop_propagation()}>
-            <Dropdown id={format!("client-{}", client.letter)} label={texts.name(client)} panel={card.reform(move |()| beside)}>{ "" }</Dropdown>
+            <Dropdown id={format!("client-{}", client.letter)} label={texts.name(client)} panel={card.reform(move |()| beside)} {instead}>{ "" }</Dropdown>
         </div>
     }
 }

@@ -11,7 +11,7 @@ use web_sys::HtmlCanvasElement;
 
 use super::frame::{Attention, Frame};
 use super::label::LabelBox;
-use super::layout::{FEW_SERVERS, Layout};
+use super::layout::{FEW_SERVERS, Layout, client_look};
 use super::message_buttons::MessageButton;
 use super::motion::Motions;
 use super::river::Mouth;
@@ -155,7 +155,7 @@ impl StagePlayer {
 
         let clients = |scene: &Scene| {
             let places = Vec::from_iter(scene.placed_clients().iter().map(|client| client.beside));
-            (places, scene.client.as_ref().map(|client| client.has_seat))
+            (places, client_look(scene, setting.size.0))
         };
         let layout = before
             .filter(|before| clients(&before.scene) == clients(&scene))

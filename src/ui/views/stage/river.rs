@@ -211,7 +211,7 @@ fn beyond_labels(layout: &Layout, gap: f64) -> Point {
         return layout.on_ring(gap);
     }
 
-    let middle = layout.label(one).towards(layout.label(other), 0.5);
+    let middle = layout.beside(one).towards(layout.beside(other), 0.5);
     middle.moved(side * layout.sizes.label().0 / 2.0, 0.0)
 }
 

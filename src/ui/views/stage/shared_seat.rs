@@ -23,7 +23,7 @@ impl Frame<'_> {
         match (seated, brush.sizes.client) {
             (Some(client), ClientLook::Sign) => self.client_sign(brush, client),
             (Some(client), ClientLook::TwoLines) => self.client_in_full(brush, client),
-            (None, _) | (_, ClientLook::Hidden) => {}
+            (None, _) | (_, ClientLook::Hidden | ClientLook::Cards) => {}
         }
     }
 

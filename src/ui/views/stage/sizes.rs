@@ -24,6 +24,8 @@ pub(crate) enum ClientLook {
     Hidden,
     /// One line at the edge. The lab lists its requests beside the stage.
     Sign,
+    /// Only the cards of the lab's clients, on a narrow stage. The two lowest labels make room for them.
+    Cards,
     TwoLines,
 }
 
@@ -200,6 +202,7 @@ impl Sizes {
     pub fn pill(&self) -> (f64, f64) {
         match self.client {
             ClientLook::Hidden => (0.0, 0.0),
+            ClientLook::Cards => (0.0, 1.5 * self.text),
             ClientLook::Sign => (4.5 * self.text, 1.5 * self.text),
             ClientLook::TwoLines => (9.0 * self.text, 3.4 * self.text),
         }

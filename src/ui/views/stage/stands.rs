@@ -4,18 +4,17 @@ use std::f64::consts::TAU;
 
 use flotilla_raft::NodeId;
 
-use super::layout::{Curve, Layout, box_distance, overlap};
+use super::layout::{Curve, Layout, PHONE_WIDTH, box_distance, overlap};
 use super::player::MENU_BUTTON;
 use super::river::{self, Rivers};
-use super::sizes::Sizes;
+use super::sizes::{ClientLook, Sizes};
 use crate::ui::widgets::point::Point;
 
 /// The search tries so many directions around the server, each at so many distances.
 const DIRECTIONS: u32 = 36;
 const DISTANCES: u32 = 12;
-/// On a narrower stage, a button of the page stands in the upper right corner.
-const PHONE_WIDTH: f64 = 430.0;
-const CORNER_BUTTON: f64 = 48.0;
+/// The cards of a phone are so much narrower and lower, at text size 1.
+const TIGHTER: f64 = 0.4;
 /// The cost of a stand counts in pixels from its best distance. These are the costs of a pixel that covers something, of a
 /// pixel in the water, and of the wrong bank.
 const OVERLAP: f64 = 500.0;
@@ -39,19 +38,19 @@ pub(super) enum StandForm {
     Wide,
     /// The belief takes two lines.
     Tall,
-    /// Only a letter, and a star with the name of a server.
-    Narrow,
+    /// Only the name.
+    Name,
 }
 
 impl StandForm {
-    const ALL: [Self; 3] = [Self::Wide, Self::Tall, Self::Narrow];
+    const ALL: [Self; 3] = [Self::Wide, Self::Tall, Self::Name];
 
     /// The width and the height, at text size 1.
     const fn size(self) -> (f64, f64) {
         match self {
             Self::Wide => (8.8, 3.3),
             Self::Tall => (5.4, 4.4),
-            Self::Narrow => (2.8, 3.3),
+            Self::Name => (5.4, 2.2),
         }
     }
 
@@ -60,7 +59,7 @@ impl StandForm {
         match self {
             Self::Wide => 0.0,
             Self::Tall => 4.0,
-            Self::Narrow => 24.0,
+            Self::Name => 120.0,
         }
     }
 }
@@ -68,10 +67,18 @@ impl StandForm {
 impl Stand {
     fn new(beside: NodeId, middle: Point, form: StandForm, sizes: Sizes) -> Self {
         let (width, height) = form.size();
+        let tightening = if sizes.client == ClientLook::Cards {
+            TIGHTER
+        } else {
+            0.0
+        };
         Self {
             beside,
             middle,
-            size: (width * sizes.text, height * sizes.text),
+            size: (
+                (width - tightening) * sizes.text,
+                (height - tightening) * sizes.text,
+            ),
             form,
         }
     }
@@ -210,7 +217,8 @@ impl Layout {
                 let (middle, size) = self.longest_label(seat);
                 covered += stand.overlap(middle, (size.0 + 2.0 * gap, size.1 + gap));
             }
-            if !sizes.has_labels {
+            // A phone has no such buttons.
+            if !sizes.has_labels && gap > 0.0 {
                 let menu = self
                     .menu_button(seat, radius, false)
                     .times(1.0 / self.scale);
@@ -218,12 +226,6 @@ impl Layout {
             }
         }
 
-        if self.size.0 < PHONE_WIDTH {
-            covered += stand.overlap(
-                Point::new(self.size.0, 0.0),
-                (2.0 * CORNER_BUTTON, 2.0 * CORNER_BUTTON),
-            );
-        }
         let others = self
             .stands
             .iter()
@@ -260,7 +262,6 @@ mod tests {
     use flotilla_raft::NodeSet;
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
-    use super::super::sizes::ClientLook;
     use super::*;
 
     #[test]
@@ -277,6 +278,21 @@ mod tests {
                 water.all(|&point| layout.stands[0].distance(point) > 0.0),
                 "{stage:?}"
             );
+        }
+    }
+
+    #[test]
+    fn on_a_phone_the_client_of_each_of_five_servers_shows_its_belief() {
+        for stage in [(374.0, 197.0), (374.0, 190.0), (344.0, 190.0)] {
+            for server in (0..5).map(NodeId::from_index) {
+                let layout = Layout::largest(5, ClientLook::Cards, stage)
+                    .parted(&[NodeSet::first(5)], &[])
+                    .with_stands([server].into_iter());
+
+                let stand = layout.stands[0];
+                assert!(layout.sizes.has_labels, "{stage:?}");
+                assert_ne!(stand.form, StandForm::Name, "{server} on {stage:?}");
+            }
         }
     }
 

@@ -135,7 +135,7 @@ impl SceneTexts {
     }
 
     /// Returns a word that is short enough for a label.
-    pub(super) fn role(self, role: RoleView) -> &'static str {
+    pub(crate) fn role(self, role: RoleView) -> &'static str {
         match role {
             RoleView::Follower => self.follower(),
             RoleView::PreCandidate { .. } => self.pre_vote(),

@@ -18,6 +18,7 @@ use crate::ui::views::operations::form::OperationKind;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::views::stage::texts::SceneTexts;
 use crate::ui::widgets::menu::Item;
+use crate::ui::workbench::main_view::MainView;
 use crate::ui::workbench::members::MembersTexts;
 use crate::ui::workbench::transport::texts::TransportTexts;
 
@@ -172,7 +173,32 @@ impl ActionsProps {
             items.push(self.delete_item());
         }
         items.extend(self.lose_reply_item());
+        items.extend(self.sender_items());
         items
+    }
+
+    /// Only the view of the cluster has the names of the clients. In the other views, a phone chooses a client here.
+    fn sender_items(&self) -> Vec<Item> {
+        let clients = self.clients.as_deref().unwrap_or_default();
+        let has_names = self.arrangement.main_view == MainView::Cluster;
+        if !self.has_client_lines || has_names || clients.len() < 2 {
+            return Vec::new();
+        }
+
+        let texts = ClientTexts::new(self.menus.lang);
+        let items = clients.iter().map(|client| {
+            let beside = client.beside;
+            let on_pick = self
+                .menus
+                .on_act
+                .reform(move |()| Act::ChooseClient(beside));
+            Item::new(texts.send_as(client), on_pick).in_row(
+                texts.as_client(),
+                client.letter.to_string(),
+                client.is_chosen,
+            )
+        });
+        items.collect()
     }
 
     /// Before the first request, it is about the client that will send it.

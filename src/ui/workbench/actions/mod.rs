@@ -50,6 +50,8 @@ pub(crate) struct ActionsProps {
     pub(crate) is_card: bool,
     /// `true` unless a lesson, a worksheet or a lecturer may name a control, which then has to stay in its place.
     pub(crate) is_lab: bool,
+    /// `true` if the names of the clients under the logs choose among them.
+    pub(crate) has_client_lines: bool,
     /// A task within a story gets its one button, and no menus.
     pub(crate) is_in_story: bool,
     /// The row offers only the verbs that a task allows.
@@ -188,7 +190,7 @@ impl ActionsProps {
     fn client_choice(&self) -> Html {
         let clients = self.clients.as_deref().unwrap_or_default();
         let is_needed = clients.len() > 1;
-        if !is_needed && !self.is_lab {
+        if self.has_client_lines || !is_needed && !self.is_lab {
             return Html::default();
         }
 

@@ -58,7 +58,7 @@ impl Workbench {
 
         html! {
             <Settings app={self.app.clone()} session={self.session.clone()} run={self.run.id} now={state.settings()} {activities}
-                subject={state.details().subject} may_start={self.tools.has_own_run()} on_act={&self.on_act} lang={self.lang} />
+                subject={state.details().subject} may_start={self.tools.has_own_run()} is_sheet={self.has_tall_sheet()} on_act={&self.on_act} lang={self.lang} />
         }
     }
 }
@@ -74,6 +74,8 @@ struct SettingsProps {
     subject: Option<SettingsSubject>,
     /// `false` where the run is given, as in a worksheet. Then only steps are on offer.
     may_start: bool,
+    /// `true` in the tall sheet of a phone. The groups then come first, and an open one has the sheet to itself.
+    is_sheet: bool,
     on_act: Callback<Act>,
     lang: Lang,
 }
@@ -81,10 +83,16 @@ struct SettingsProps {
 /// A component, so that a playing run does not render it in each frame.
 #[component]
 fn Settings(props: &SettingsProps) -> Html {
+    let alone = props.subject.filter(|_| props.is_sheet);
+    let start = (props.may_start && alone.is_none()).then(|| props.start());
+    let sections = SettingsSubject::ALL.map(|subject| {
+        let is_shown = alone.is_none_or(|alone| alone == subject);
+        html! { if is_shown { { props.section(subject) } } }
+    });
+
     html! {
         <div class="settings">
-            if props.may_start { { props.start() } }
-            { for SettingsSubject::ALL.map(|subject| props.section(subject)) }
+            if props.is_sheet { <>{ for sections }</>{ start } } else { { start }<>{ for sections }</> }
         </div>
     }
 }

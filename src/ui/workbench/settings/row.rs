@@ -2,10 +2,11 @@
 
 use flotilla_app::session::RunId;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlFormElement};
+use web_sys::{Element, HtmlFormElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use super::SettingsProps;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::form::{FilledForm, FormField, form, keep_selection, rows};
 use crate::ui::widgets::text::use_lang;
 
@@ -65,6 +66,12 @@ fn Row(props: &SettingRowProps) -> Html {
         }
     });
 
+    use_effect_with((node.clone(), (*problem).clone()), |(node, problem)| {
+        if let Some(row) = node.cast::<Element>() {
+            mark_problem(&row, problem.is_some());
+        }
+    });
+
     let on_confirm = props.on_confirm.clone();
     let set_problem = problem.setter();
     let on_event = Callback::from(move |form| set_problem.set(on_confirm.emit(form).err()));
@@ -74,6 +81,20 @@ fn Row(props: &SettingRowProps) -> Html {
             { form("", on_event, props.children.clone(), lang) }
             if let Some(problem) = &*problem { <p class="problem" role="alert">{ problem }</p> }
         </div>
+    }
+}
+
+/// Marks the fields of a refused row, and scrolls its message into sight.
+fn mark_problem(row: &Element, is_refused: bool) {
+    for field in dom::all(row, "input[inputmode]") {
+        // A valid name cannot fail.
+        let _ = field.set_attribute("aria-invalid", &is_refused.to_string());
+    }
+
+    if is_refused {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        row.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }
 

@@ -66,6 +66,8 @@ fn TransportBar(TransportBarProps { bench }: &TransportBarProps) -> Html {
     };
 
     let play_class = classes!("primary", "play", bench.run.needs_time.then_some("is-due"));
+    // A phone names only a speed that the user has chosen, or that it cannot keep.
+    let has_pace = !is_phone || bench.run.speed.is_some() || bench.run.reached.is_some();
     let shown = bench.clone();
     html! {
         <section class={bench.transport_class()} aria-label={texts.title()}>
@@ -82,7 +84,9 @@ fn TransportBar(TransportBarProps { bench }: &TransportBarProps) -> Html {
             if has_clock {
                 <Dropdown id="clock" class="quiet clock" panel={move |()| shown.clock_panel()}>
                     { clock }
-                    <small><span class="if-wide">{ labelled(texts.speed(), "", texts.lang()) }</span>{ pace(&bench.run, texts) }{ icon(icon::DOWN) }</small>
+                    if has_pace {
+                        <small><span class="if-wide">{ labelled(texts.speed(), "", texts.lang()) }</span>{ pace(&bench.run, texts) }{ icon(icon::DOWN) }</small>
+                    }
                 </Dropdown>
             }
         </section>

@@ -131,13 +131,48 @@ pub fn request_slots<'a>(
     }
     slots.sort_by_key(|slot| (slot.letter().is_none(), slot.letter()));
 
+    add_open_requests(&mut slots, requests, room);
+    slots
+}
+
+/// Fills the two lines of a phone. The chosen client has one. The other goes to the latest other sender, or else to a
+/// client without a request, or else to the oldest open request.
+pub fn client_lines<'a>(
+    requests: &'a [RequestView],
+    clients: &[ClientView],
+) -> Vec<RequestSlot<'a>> {
+    const LINES: usize = 2;
+
+    let of_senders = latest(requests, usize::MAX);
+    let mut lines = Vec::from_iter(of_senders.into_iter().map(RequestSlot::Taken));
+    for client in clients {
+        let letter = Some(client.letter);
+        if lines.iter().all(|line| line.letter() != letter) {
+            lines.push(RequestSlot::Reserved(client.letter));
+        }
+    }
+
+    let chosen = clients.iter().find(|client| client.is_chosen);
+    lines.sort_by_key(|line| line.letter() != chosen.map(|client| client.letter));
+    lines.truncate(LINES);
+    lines.sort_by_key(|line| (line.letter().is_none(), line.letter()));
+
+    add_open_requests(&mut lines, requests, LINES);
+    lines
+}
+
+/// The oldest comes first.
+fn add_open_requests<'a>(
+    slots: &mut Vec<RequestSlot<'a>>,
+    requests: &'a [RequestView],
+    room: usize,
+) {
     for request in requests.iter().filter(|request| request.state.is_some()) {
         let slot = RequestSlot::Taken(request);
         if slots.len() < room && !slots.contains(&slot) {
             slots.push(slot);
         }
     }
-    slots
 }
 
 impl RequestSlot<'_> {

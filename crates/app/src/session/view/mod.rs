@@ -23,7 +23,8 @@ use std::sync::Arc;
 
 pub use banks::Banks;
 pub use clients::{
-    CLIENTS_MAX, ClientReply, ClientView, RequestSender, RequestSlot, RequestView, request_slots,
+    CLIENTS_MAX, ClientReply, ClientView, RequestSender, RequestSlot, RequestView, client_lines,
+    request_slots,
 };
 pub use command_words::{CommandWords, EntryForm, SMALL_LETTER, WHOLE_LETTERS, shortened};
 pub use events::{EventLog, LoggedEvent};
