@@ -14,9 +14,9 @@ use super::checkpoints::{Checkpoints, Granularity};
 use super::episodes::{self, Episode};
 use super::incidents::{self, Incident};
 use super::lanes::{LaneChange, Lanes};
+use super::leader_spans::{self, LeaderSpan};
 use super::mark::{Before, Mark, MarkKind, all, each_line, each_mark, struck};
 use super::moment::Moment;
-use super::reigns::{self, LeaderSpan};
 use super::segments::Segments;
 
 /// Unique within a timeline, even after a branch is discarded.
@@ -506,8 +506,8 @@ impl Branch {
 
     /// The oldest come first.
     #[doc(hidden)]
-    pub fn reigns(&self) -> Vec<LeaderSpan> {
-        reigns::of(self.lanes())
+    pub fn leader_spans(&self) -> Vec<LeaderSpan> {
+        leader_spans::of(self.lanes())
     }
 
     /// Counters and latencies over time.

@@ -46,7 +46,7 @@
 //! | `mark` | the kinds of events that a user can search for |
 //! | `segments` | the search index of a branch |
 //! | `lanes` | the role of each node over time |
-//! | `reigns` | who leads, and in which term |
+//! | `leader_spans` | who leads, and in which term |
 //! | `incidents` | the requests and faults |
 //! | `episodes` | the topics of the narration over time |
 //! | `second_branch` | the branch that runs beside the shown one |
@@ -66,10 +66,10 @@ mod incidents;
 pub mod inspect;
 mod journey;
 mod lanes;
+mod leader_spans;
 mod mark;
 mod moment;
 mod moves;
-mod reigns;
 mod removal;
 mod second_branch;
 mod segments;
@@ -89,10 +89,10 @@ pub use episodes::Episode;
 pub use incidents::{Incident, IncidentKind, ServerFault};
 pub use journey::{Direction, EventFilter, JourneyProgress, SearchTarget};
 pub use lanes::{LaneChange, LaneState};
+#[doc(hidden)]
+pub use leader_spans::LeaderSpan;
 pub use mark::{Mark, MarkKind, MarkKinds};
 pub use moment::Moment;
-#[doc(hidden)]
-pub use reigns::LeaderSpan;
 #[doc(hidden)]
 pub use removal::RemovedAct;
 pub use tempo::Tempo;

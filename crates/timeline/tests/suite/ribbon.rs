@@ -29,9 +29,9 @@ fn played(text: &str) -> Timeline {
 
 #[test]
 fn old_leader_is_outdated_until_it_hears_of_the_new_term() {
-    let reigns = played(PARTITION).branch().reigns();
-    let [old, new] = reigns[..] else {
-        panic!("{reigns:?}");
+    let spans = played(PARTITION).branch().leader_spans();
+    let [old, new] = spans[..] else {
+        panic!("{spans:?}");
     };
 
     assert_eq!(old.outdated, Some(new.from));

@@ -61,9 +61,9 @@ pub(crate) struct RibbonPicture {
     pub hidden: PictureParts,
 }
 
-/// A reign, or the part of it that has the lower half of the lane.
-struct ReignBand<'a> {
-    reign: &'a LeaderSpan,
+/// A leader's span, or the part of it that has the lower half of the lane.
+struct LeaderBand<'a> {
+    leader: &'a LeaderSpan,
     span: Range<f64>,
 }
 
@@ -100,8 +100,8 @@ impl RibbonPicture {
         let height = self.lane_height();
         let half = (height / 2.0).round();
         let end = self.x(branch.end().at);
-        let reigns = branch.reigns();
-        let [current, old] = self.bands(&reigns, end);
+        let leaders = branch.leader_spans();
+        let [current, old] = self.bands(&leaders, end);
 
         // The run has not reached the rest of the lane.
         pen.faint(0.4, &|| {
@@ -109,20 +109,20 @@ impl RibbonPicture {
         });
         pen.block(Point::default(), (end, height), &theme.hairline);
         for (bands, top) in [(&current, 0.0), (&old, half)] {
-            for ReignBand { reign, span } in bands {
+            for LeaderBand { leader, span } in bands {
                 let size = (span.end - span.start, height - top);
                 // A dimmed colour would leave both dark and light text too little contrast.
                 let colour = if theme.is_dark() {
-                    theme.term(reign.term)
+                    theme.term(leader.term)
                 } else {
-                    theme.line(reign.term)
+                    theme.line(leader.term)
                 };
                 pen.block(Point::new(span.start, top), size, colour);
             }
         }
 
         for band in &current {
-            let texts = || self.leader_texts(band.reign);
+            let texts = || self.leader_texts(band.leader);
             let font = Font::Bold(TEXT);
             // A text that would reach a split stands in the upper half.
             let width = fitting(pen, &band.span, font, texts).map(|text| pen.measure(&text, font));
@@ -137,7 +137,7 @@ impl RibbonPicture {
                 .iter()
                 .filter(|later| meet(&later.span, &band.span));
             let until = covered.fold(band.span.end, |first, later| later.span.start.min(first));
-            let texts = || self.old_leader_texts(band.reign);
+            let texts = || self.old_leader_texts(band.leader);
             let y = half.midpoint(height);
             write_in(
                 pen,
@@ -148,23 +148,23 @@ impl RibbonPicture {
                 texts,
             );
         }
-        self.gaps(pen, &reigns, end);
+        self.gaps(pen, &leaders, end);
     }
 
     /// Returns the visible bands of the current leaders, and those of the leaders that share the lane with them.
-    fn bands<'a>(&self, reigns: &'a [LeaderSpan], end: f64) -> [Vec<ReignBand<'a>>; 2] {
+    fn bands<'a>(&self, leaders: &'a [LeaderSpan], end: f64) -> [Vec<LeaderBand<'a>>; 2] {
         let mut bands = [Vec::new(), Vec::new()];
-        for reign in reigns {
-            let from = self.x(reign.from);
-            let until = reign.until.map_or(end, |at| self.x(at));
-            let split = match reign.outdated {
-                _ if reign.is_rival => from,
+        for leader in leaders {
+            let from = self.x(leader.from);
+            let until = leader.until.map_or(end, |at| self.x(at));
+            let split = match leader.outdated {
+                _ if leader.is_rival => from,
                 Some(at) => self.x(at),
                 None => until,
             };
             for (bands, span) in bands.iter_mut().zip([from..split, split..until]) {
                 if !span.is_empty() {
-                    bands.push(ReignBand { reign, span });
+                    bands.push(LeaderBand { leader, span });
                 }
             }
         }
@@ -173,24 +173,24 @@ impl RibbonPicture {
     }
 
     /// Names the stretches in which no server takes itself for the leader.
-    fn gaps(&self, pen: &Pen, reigns: &[LeaderSpan], end: f64) {
+    fn gaps(&self, pen: &Pen, leaders: &[LeaderSpan], end: f64) {
         let texts = || vec![RibbonTexts::new(self.lang).no_leader().to_owned()];
         let y = self.lane_height() / 2.0;
         let write = |gap| write_in(pen, &gap, y, Font::Plain(TEXT), &pen.theme.muted, texts);
 
         let mut free = 0.0;
-        for reign in reigns {
-            write(free..self.x(reign.from));
-            free = reign.until.map_or(end, |at| self.x(at)).max(free);
+        for leader in leaders {
+            write(free..self.x(leader.from));
+            free = leader.until.map_or(end, |at| self.x(at)).max(free);
         }
         write(free..end);
     }
 
     /// The longest text comes first. It has the term, so that terms do not differ only by colour.
-    fn leader_texts(&self, reign: &LeaderSpan) -> Vec<String> {
+    fn leader_texts(&self, leader: &LeaderSpan) -> Vec<String> {
         let texts = RibbonTexts::new(self.lang);
-        let name = self.names.of(reign.server);
-        let sentence = if reign.until.or(reign.outdated).is_some() {
+        let name = self.names.of(leader.server);
+        let sentence = if leader.until.or(leader.outdated).is_some() {
             texts.led(&name)
         } else {
             texts.leads(&name)
@@ -199,7 +199,7 @@ impl RibbonPicture {
             return vec![sentence, name];
         }
 
-        let term = SceneTexts::new(self.lang).term(reign.term);
+        let term = SceneTexts::new(self.lang).term(leader.term);
         vec![
             format!("{sentence} · {term}"),
             format!("{name} · {term}"),
@@ -208,11 +208,11 @@ impl RibbonPicture {
         ]
     }
 
-    fn old_leader_texts(&self, reign: &LeaderSpan) -> Vec<String> {
+    fn old_leader_texts(&self, leader: &LeaderSpan) -> Vec<String> {
         let texts = RibbonTexts::new(self.lang);
-        let name = self.names.of(reign.server);
-        match (reign.outdated, reign.until) {
-            (None, _) => self.leader_texts(reign),
+        let name = self.names.of(leader.server);
+        match (leader.outdated, leader.until) {
+            (None, _) => self.leader_texts(leader),
             (Some(_), None) => vec![texts.believes(&name), name],
             (Some(_), Some(_)) => vec![texts.believed(&name), name],
         }

@@ -18,23 +18,23 @@ pub struct LeaderSpan {
     pub is_rival: bool,
 }
 
-/// The reigns in these changes, in the order in which they began.
+/// The spans in these changes, in the order in which they began.
 pub(super) fn of(changes: &[LaneChange]) -> Vec<LeaderSpan> {
-    let mut reigns: Vec<LeaderSpan> = Vec::new();
+    let mut spans: Vec<LeaderSpan> = Vec::new();
     let mut open: Vec<usize> = Vec::new();
     let mut highest = Term::ZERO;
 
     for change in changes {
         if let Some(place) = open
             .iter()
-            .position(|&own| reigns[own].server == change.node)
+            .position(|&own| spans[own].server == change.node)
         {
-            let reign = &mut reigns[open[place]];
+            let span = &mut spans[open[place]];
             let may_lead = matches!(change.state, LaneState::Leads | LaneState::Paused);
-            if may_lead && change.term == reign.term {
+            if may_lead && change.term == span.term {
                 continue;
             }
-            reign.until = Some(change.at);
+            span.until = Some(change.at);
             open.swap_remove(place);
         }
         if change.state != LaneState::Leads {
@@ -42,13 +42,13 @@ pub(super) fn of(changes: &[LaneChange]) -> Vec<LeaderSpan> {
         }
 
         for &other in &open {
-            if reigns[other].term < change.term {
-                reigns[other].outdated.get_or_insert(change.at);
+            if spans[other].term < change.term {
+                spans[other].outdated.get_or_insert(change.at);
             }
         }
-        let is_rival = open.iter().any(|&other| reigns[other].term == change.term);
-        open.push(reigns.len());
-        reigns.push(LeaderSpan {
+        let is_rival = open.iter().any(|&other| spans[other].term == change.term);
+        open.push(spans.len());
+        spans.push(LeaderSpan {
             server: change.node,
             term: change.term,
             from: change.at,
@@ -58,5 +58,5 @@ pub(super) fn of(changes: &[LaneChange]) -> Vec<LeaderSpan> {
         });
         highest = highest.max(change.term);
     }
-    reigns
+    spans
 }
