@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use flotilla_raft::{NodeId, Term, Time};
-use flotilla_text::i18n::{Lang, Placeholder, list_with_and, say};
+use flotilla_text::i18n::{Lang, Placeholder, catalogue, list_with_and, say};
 
 use super::requests::NAMED_MAX;
 use super::short_form;
@@ -11,6 +11,19 @@ use crate::explain::facts::{FateChange, WriteFate, has_fates};
 use crate::explain::observed::Observers;
 use crate::explain::wording::{EntryFate, TheClient};
 use crate::sim::{OperationRecord, World};
+
+catalogue! {
+    enum FateLine {
+        Survived(writes: String, count: usize): "{writes} has survived." | "{writes} have survived." for count;
+        Saved(writes: String, count: usize): "{writes} is saved." | "{writes} are saved." for count;
+        Committed(writes: String, client: TheClient, count: usize):
+            "{writes} is committed, but {client} does not know." | "{writes} are committed, but {client} does not know." for count;
+        Stuck(writes: String, count: usize): "{writes} is stuck at the old leader." | "{writes} are stuck at the old leader." for count;
+        Gone(writes: String, count: usize): "{writes} is gone: it was never committed." | "{writes} are gone: they were never committed." for count;
+        Uncommitted(writes: String, count: usize): "{writes} is not committed yet." | "{writes} are not committed yet." for count;
+        Untaken(writes: String, count: usize): "{writes} has reached no leader." | "{writes} have reached no leader." for count;
+    }
+}
 
 /// A network with more sides would make the headline too long.
 const SIDES_MAX: usize = 2;
@@ -147,39 +160,16 @@ impl WriteResult {
             all => list_with_and(all.iter().map(|write| &write.name), lang),
         };
 
-        match self.fate {
-            WriteFate::Survived => {
-                say!(lang, "{writes} has survived." | "{writes} have survived." for count, writes, count)
-            }
-            WriteFate::Saved => {
-                say!(lang, "{writes} is saved." | "{writes} are saved." for count, writes, count)
-            }
-            WriteFate::Committed => say!(
-                lang,
-                "{writes} is committed, but {client} does not know." | "{writes} are committed, but {client} does not know." for count,
-                writes, client, count
-            ),
-            WriteFate::Stuck => say!(
-                lang,
-                "{writes} is stuck at the old leader." | "{writes} are stuck at the old leader." for count,
-                writes, count
-            ),
-            WriteFate::Gone => say!(
-                lang,
-                "{writes} is gone: it was never committed." | "{writes} are gone: they were never committed." for count,
-                writes, count
-            ),
-            WriteFate::Uncommitted => say!(
-                lang,
-                "{writes} is not committed yet." | "{writes} are not committed yet." for count,
-                writes, count
-            ),
-            WriteFate::Untaken => say!(
-                lang,
-                "{writes} has reached no leader." | "{writes} have reached no leader." for count,
-                writes, count
-            ),
-        }
+        let line = match self.fate {
+            WriteFate::Survived => FateLine::Survived(writes, count),
+            WriteFate::Saved => FateLine::Saved(writes, count),
+            WriteFate::Committed => FateLine::Committed(writes, client, count),
+            WriteFate::Stuck => FateLine::Stuck(writes, count),
+            WriteFate::Gone => FateLine::Gone(writes, count),
+            WriteFate::Uncommitted => FateLine::Uncommitted(writes, count),
+            WriteFate::Untaken => FateLine::Untaken(writes, count),
+        };
+        line.say(lang)
     }
 }
 
