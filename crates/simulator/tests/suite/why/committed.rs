@@ -38,7 +38,7 @@ fn twin_of_a_committed_entry_is_not_committed() {
 }
 
 #[test]
-fn entry_on_a_majority_may_be_lost_to_the_leader_of_an_earlier_term() {
+fn entry_of_an_earlier_term_on_a_majority_may_still_be_lost() {
     let text = include_str!("../../../../../tests/data/why/figure-8-in-a-partition.toml");
     let mut run = run_of(scenario(text));
     run.run_to(at_millis(1_200));
