@@ -8,8 +8,8 @@ use flotilla_text::util::invariant::invariant;
 use super::detail::Detail;
 use super::property::{Findings, Property};
 use crate::recent_vec::RecentVec;
-use crate::sim::World;
 use crate::sim::kv::SharedCommand;
+use crate::sim::{Server, World};
 
 /// An entry of some log with the term of the entry before it. If there is only one such pair for each index and term,
 /// then two logs that share an entry share all entries before it, by induction.
@@ -25,6 +25,8 @@ struct IndexHistory {
     /// Entries of other terms or, if log matching is violated, further ones of the same term.
     others: Option<Arc<Vec<StoredEntry>>>,
     committed: Option<Committed>,
+    /// The position in `all` of the entry that was committed first.
+    committed_position: u32,
     /// The position in `all` of the entry that was applied first.
     applied: Option<u32>,
 }
@@ -85,6 +87,12 @@ impl LogHistory {
         self.at(index)?.committed
     }
 
+    pub(super) fn committed_entry(&self, index: LogIndex) -> Option<&Entry<SharedCommand>> {
+        let history = self.at(index).filter(|known| known.committed.is_some())?;
+        let stored = history.all().nth(history.committed_position as usize)?;
+        Some(&stored.entry)
+    }
+
     pub(super) fn entry(&self, index: LogIndex, term: Term) -> Option<&Entry<SharedCommand>> {
         let all = self.at(index)?.all();
         let mut entries = all.map(|stored| &stored.entry);
@@ -143,6 +151,7 @@ impl LogHistory {
                 first,
                 others: None,
                 committed: None,
+                committed_position: 0,
                 applied: None,
             });
             return false;
@@ -171,10 +180,10 @@ impl LogHistory {
         }
     }
 
-    /// Checks an entry that a node considers committed. Returns `true` for the first node that does.
+    /// Checks an entry that a server considers committed. Returns `true` for the first server that does.
     pub(super) fn commit(
         &mut self,
-        node: NodeId,
+        server: &Server,
         index: LogIndex,
         committed: Committed,
         findings: &mut Findings,
@@ -184,7 +193,11 @@ impl LogHistory {
         };
         match history.committed {
             None => {
-                self.change(index, |history| history.committed = Some(committed));
+                let position = history.position(server.log().get(index), committed.term);
+                self.change(index, |history| {
+                    history.committed = Some(committed);
+                    history.committed_position = position.unwrap_or(0) as u32;
+                });
                 self.committed = self.committed.max(index);
                 true
             }
@@ -192,7 +205,7 @@ impl LogHistory {
                 if before.term != committed.term {
                     findings.add(
                         Property::CommitStability,
-                        Detail::CommittedAnother(node, index, committed.term, before.term),
+                        Detail::CommittedAnother(server.id(), index, committed.term, before.term),
                     );
                 }
                 false

@@ -4,7 +4,7 @@ mod matching;
 
 use std::collections::BTreeMap;
 
-use flotilla_raft::{Configuration, Log, LogIndex, NodeId, NodeSet, RuleChange, Term};
+use flotilla_raft::{Configuration, Entry, Log, LogIndex, NodeId, NodeSet, RuleChange, Term};
 
 use super::detail::{Detail, outvoted};
 use super::history::{Committed, LogHistory};
@@ -93,7 +93,7 @@ impl LogCheck {
             }
             // The term in which it was committed is unknown, but cannot be an earlier one.
             let in_term = term;
-            history.commit(server.id(), index, Committed { term, in_term }, findings);
+            history.commit(server, index, Committed { term, in_term }, findings);
         }
     }
 
@@ -152,7 +152,7 @@ impl LogCheck {
         let mut is_first = false;
         for index in (old.0 + 1..=new.0).map(LogIndex) {
             if let Some(term) = server.log().term_at(index) {
-                is_first |= history.commit(node, index, Committed { term, in_term }, findings);
+                is_first |= history.commit(server, index, Committed { term, in_term }, findings);
             }
         }
 
@@ -173,7 +173,7 @@ impl LogCheck {
             {
                 self.last_committed = newest;
             }
-            self.kept_by_quorum(world, new, term, findings);
+            self.kept_by_quorum(world, (new, term), history, findings);
         }
     }
 
@@ -268,7 +268,7 @@ impl LogCheck {
         };
 
         let in_term = server.hard_state().current_term;
-        history.commit(node, index, Committed { term, in_term }, findings);
+        history.commit(server, index, Committed { term, in_term }, findings);
         // Entries that the node kept must follow the last one of the snapshot.
         store(world, server, index.next(), history, findings);
 
@@ -358,16 +358,29 @@ impl LogCheck {
     ) {
         for index in [lost, history.last_committed()] {
             if let Some(committed) = history.committed_at(index) {
-                self.kept_by_quorum(world, index, committed.term, findings);
+                self.kept_by_quorum(world, (index, committed.term), history, findings);
             }
         }
     }
 
-    fn kept_by_quorum(&self, world: &World, index: LogIndex, term: Term, findings: &mut Findings) {
+    fn kept_by_quorum(
+        &self,
+        world: &World,
+        (index, term): (LogIndex, Term),
+        history: &LogHistory,
+        findings: &mut Findings,
+    ) {
         let configuration = self.keepers_of(index).for_commits();
-        let keepers = keepers(world, index, term);
+        // The verdict goes by index and term. A twin violates Log Matching, and a saved file expects no second
+        // violation for it.
+        let counted = keepers(world, index, term, None);
 
-        if !configuration.is_quorum(keepers) {
+        if !configuration.is_quorum(counted) {
+            // A recorded run may print one entry in two ways.
+            let entry = history
+                .committed_entry(index)
+                .filter(|_| world.coverage().is_none());
+            let keepers = keepers(world, index, term, entry);
             let detail = if keepers.is_empty() {
                 Detail::NobodyKeeps(index, term)
             } else if world.config().raft.policy.commit_quorum() > 0 {
@@ -378,7 +391,7 @@ impl LogCheck {
             };
             findings.add(Property::CommitStability, detail);
         } else if needs_all_voters(world, index) {
-            let others = configuration.electorate().difference(keepers);
+            let others = configuration.electorate().difference(counted);
             if !others.is_empty() {
                 findings.add(
                     Property::CommitStability,
@@ -414,12 +427,18 @@ fn store(
     }
 }
 
-/// The servers that have the entry on disk, in the log or in a snapshot.
-pub(crate) fn keepers(world: &World, index: LogIndex, term: Term) -> NodeSet {
+/// The servers that have the entry on disk, in the log or in a snapshot. With its `contents`, a twin does not count.
+pub(crate) fn keepers(
+    world: &World,
+    index: LogIndex,
+    term: Term,
+    contents: Option<&Entry<SharedCommand>>,
+) -> NodeSet {
     world
         .servers()
         .iter()
         .filter(|server| server.keeps(index, term))
+        .filter(|server| contents.is_none_or(|entry| !server.has_twin(index, entry)))
         .map(Server::id)
         .collect()
 }
@@ -432,7 +451,7 @@ fn held_by_every_quorum(
     findings: &mut Findings,
 ) {
     let members = configuration.members();
-    let others = members.difference(keepers(world, index, term));
+    let others = members.difference(keepers(world, index, term, None));
     if configuration.is_quorum(others) {
         findings.add(
             Property::CommitStability,

@@ -404,7 +404,7 @@ impl Run {
         self.monitor.observe(&self.world);
         self.monitor.observe_committed(&self.world);
         self.witness
-            .observe_counted(&self.world, self.monitor.committed());
+            .observe_checked(&self.world, Some(&self.monitor));
         self.tallies.observe(&self.world);
         if let Some(initiator) = action {
             self.narrate_action(initiator);

@@ -371,10 +371,8 @@ impl Server {
     /// `true` if the log has another entry of the same term at this index. That violates Log Matching.
     #[doc(hidden)]
     pub fn has_twin(&self, index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
-        self.log().get(index).is_some_and(|own| {
-            let is_known = own.payload != Payload::Unknown && entry.payload != Payload::Unknown;
-            own.term == entry.term && own != entry && is_known
-        })
+        let own = self.log().get(index);
+        own.is_some_and(|own| are_twins(own, entry))
     }
 
     /// The snapshot of the node, or of the disk if the server is down.
@@ -444,6 +442,12 @@ impl Server {
     pub fn writes_under_way(&self) -> usize {
         self.disk.pending_writes()
     }
+}
+
+/// `true` if two entries at one index have the same term, but are known to differ.
+pub(crate) fn are_twins(one: &Entry<SharedCommand>, other: &Entry<SharedCommand>) -> bool {
+    let is_known = one.payload != Payload::Unknown && other.payload != Payload::Unknown;
+    one.term == other.term && one != other && is_known
 }
 
 /// The part of a server's persistent state that only its memory had.

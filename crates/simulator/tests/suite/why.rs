@@ -10,6 +10,7 @@ mod prose;
 mod story;
 pub mod transcripts;
 mod truth;
+mod twins;
 
 use std::collections::BTreeSet;
 

@@ -79,7 +79,7 @@ impl ChangeStanding {
         let before = configuration_at(world, leader, index.previous());
         let changes_voters = before.is_joint() || before.voters() != voters;
         let is_first = witness.commit(index)?.at == world.now();
-        (changes_voters && is_first && witness.is_committed(index, log.term_at(index)?))
+        (changes_voters && is_first && witness.has_committed(leader, index))
             .then_some(Self::Done { index, voters })
     }
 

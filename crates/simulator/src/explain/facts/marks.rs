@@ -43,25 +43,27 @@ pub fn differing(world: &World, witness: &Witness, server: &Server) -> Range<u64
     }
 }
 
-/// The last entries of a server that have the right terms, but other contents.
+/// The last entries of a server that have the right terms, but other contents. It looks for them near the end of the log,
+/// and near the last committed entry.
 fn twins(world: &World, witness: &Witness, server: &Server) -> Range<u64> {
-    let log = server.log();
     let leader = current_leader(world).filter(|_| world.coverage().is_none());
-    let open = (witness.committed_index().0 + 1..=log.last_index().0).rev();
-    let of_leader = open.take(OPERATIONS_MAX).map(LogIndex).filter(|&index| {
+    let is_twin = |&index: &u64| {
+        let index = LogIndex(index);
+        if index <= witness.committed_index() || committed_term(world, witness, index).is_some() {
+            return witness.has_twin(server, index);
+        }
         let right = leader.and_then(|leader| leader.log().get(index));
-        committed_term(world, witness, index).is_none()
-            && right.is_some_and(|right| server.has_twin(index, right))
-    });
+        right.is_some_and(|right| server.has_twin(index, right))
+    };
 
-    let mut twins = of_leader.chain(witness.twins_in(server));
-    let Some(LogIndex(last)) = twins.next() else {
+    let end = server.log().last_index();
+    let near = |last: LogIndex| (1..=last.0).rev().take(OPERATIONS_MAX);
+    let mut searched = near(end).chain(near(end.min(witness.committed_index())));
+    let Some(last) = searched.find(is_twin) else {
         return 0..0;
     };
-    let before = twins
-        .zip(1..)
-        .take_while(|(twin, back)| twin.0 + back == last);
-    last - before.count() as u64..last + 1
+    let first = (1..last).rev().take_while(is_twin).last();
+    first.unwrap_or(last)..last + 1
 }
 
 /// `true` if all [`differing`] entries of a server are attempts at recent writes whose clients know that they are saved.

@@ -136,7 +136,8 @@ pub(crate) fn lack_nothing(
 ) -> bool {
     // A snapshot covers an index whatever its term was.
     let term = leader.log().term_at(index).unwrap_or_default();
-    servers.difference(keepers(world, index, term)).is_empty()
+    let keepers = keepers(world, index, term, leader.log().get(index));
+    servers.difference(keepers).is_empty()
 }
 
 /// The servers whose votes do so even with the longest delays and the shortest timeout.
@@ -206,7 +207,7 @@ pub fn holders(owner: &Server, index: LogIndex, world: &World) -> NodeSet {
     let Some(term) = owner.log().term_at(index) else {
         return NodeSet::EMPTY;
     };
-    keepers(world, index, term).difference(with_twins(owner, index, world))
+    keepers(world, index, term, owner.log().get(index))
 }
 
 /// The servers that have another entry with the index and term of that of `owner`.

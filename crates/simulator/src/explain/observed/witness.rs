@@ -9,8 +9,8 @@ mod twins;
 use std::collections::VecDeque;
 
 use flotilla_raft::{
-    InstallResult, LogIndex, NodeId, NodeSet, Policy, Refusal, RequestWait, Rule, RuleChange, Term,
-    Time, VoteRefusal,
+    Entry, InstallResult, LogIndex, NodeId, NodeSet, Policy, Refusal, RequestWait, Rule,
+    RuleChange, Term, Time, VoteRefusal,
 };
 pub use records::{
     AbortedChange, Campaign, Commit, FailedElections, Loss, OperationEntry, OperationHistory,
@@ -24,8 +24,9 @@ use twins::CommittedContents;
 use super::Count;
 use super::majority::counted_for_commit;
 use super::wrong_rules::is_occasion;
-use crate::check::{CommittedEntries, TermPrefix};
+use crate::check::{CommittedEntries, Monitor, Property, TermPrefix};
 use crate::recent_vec::RecentVec;
+use crate::sim::kv::SharedCommand;
 use crate::sim::{
     EventId, Happening, LegEnd, LegLoad, LossCause, MessageHead, MessageSummary, OPERATIONS_KEPT,
     OperationAnswer, OperationStep, Server, World,
@@ -107,11 +108,12 @@ impl Witness {
 
     /// Remembers what explanations need of the world's last event.
     pub fn observe(&mut self, world: &World) {
-        self.observe_counted(world, None);
+        self.observe_checked(world, None);
     }
 
     /// Takes the committed entries from the safety checks, if those have counted them.
-    pub(crate) fn observe_counted(&mut self, world: &World, counted: Option<&CommittedEntries>) {
+    pub(crate) fn observe_checked(&mut self, world: &World, monitor: Option<&Monitor>) {
+        let counted = monitor.and_then(Monitor::committed);
         if let Some(counted) = counted
             && counted.prefix.last > self.committed.prefix.last
         {
@@ -136,6 +138,7 @@ impl Witness {
                 }
                 Happening::Sent(head) => self.sent(head, world.now()),
                 Happening::Rule(node, Rule::LeaderAppend { index }) => {
+                    self.appended(world, node, index);
                     if !is_taken
                         && let Some((operation, receiver)) = arrived_request(world)
                         && receiver == node
@@ -169,9 +172,23 @@ impl Witness {
         if self.contents.is_needed || !world.config().raft.policy.is_correct() {
             let committed = &self.committed.prefix;
             let last = committed.last.max(self.declared.last);
-            self.contents.extend(world, last, |index| {
-                committed.term_at(index).or(self.declared.term_at(index))
-            });
+            let term_at = |index| committed.term_at(index).or(self.declared.term_at(index));
+            self.contents
+                .extend(world, last, term_at, || monitor.is_none_or(do_logs_match));
+        }
+    }
+
+    fn appended(&mut self, world: &World, leader: NodeId, index: LogIndex) {
+        // Only a second leader of a term, or a deposed one, appends at a committed index.
+        if index <= self.committed_index().max(self.declared.last)
+            && let Some(leader) = world.server(leader)
+            && let Some(term) = self
+                .committed
+                .prefix
+                .term_at(index)
+                .or(self.committed_term(index))
+        {
+            self.contents.appended(leader, index, term, world);
         }
     }
 
@@ -631,6 +648,11 @@ impl Witness {
     }
 }
 
+fn do_logs_match(monitor: &Monitor) -> bool {
+    let mut violations = monitor.violations().iter();
+    violations.all(|violation| violation.property != Property::LogMatching)
+}
+
 /// The operation whose request has reached a server in the world's last event, and that server.
 fn arrived_request(world: &World) -> Option<(u64, NodeId)> {
     let mut ended = world.ended_legs().iter();
@@ -835,12 +857,14 @@ impl Witness {
 
     /// `true` if a server's entry has the index and term of a committed one, but other contents.
     pub(crate) fn has_twin(&self, server: &Server, index: LogIndex) -> bool {
-        self.twins_in(server).any(|twin| twin == index)
+        let entry = server.log().get(index);
+        entry.is_some_and(|entry| self.is_twin_at(index, entry))
     }
 
-    /// The indices of those entries, from the last one.
-    pub(crate) fn twins_in(&self, server: &Server) -> impl Iterator<Item = LogIndex> {
-        self.contents.twins_in(server)
+    /// The same for any entry.
+    #[doc(hidden)]
+    pub fn is_twin_at(&self, index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
+        self.contents.is_twin(index, entry)
     }
 
     /// The same for the entry of an operation.

@@ -289,21 +289,28 @@ fn known_state(world: &World, witness: &Witness, server: &Server, index: LogInde
         return EntryStatus::Absent { last };
     };
 
+    // A commit of a twin says nothing about this entry.
+    let twins = with_twins(server, index, world);
+    let commit = witness.commit(index);
+    let is_twin_declared = commit.is_some_and(|commit| twins.contains(commit.leader));
+    let first = commit.filter(|_| !is_twin_declared);
+
     if let Some(node) = server.node()
         && index <= node.commit_index()
     {
         return EntryStatus::Committed {
             term,
             commit_index: node.commit_index(),
-            first: witness.commit(index),
+            first,
             applied: index <= node.last_applied(),
         };
     }
 
-    let elsewhere = committed_elsewhere(world, server.id(), index);
+    let elsewhere = committed_elsewhere(world, twins.union(server.id().into()), index);
     let by = elsewhere.map(|(by, _)| by);
     let term_there = elsewhere.and_then(|(_, committed)| committed);
-    let committed = term_there.or_else(|| committed_term(world, witness, index));
+    let declared = committed_term(world, witness, index).filter(|_| !is_twin_declared);
+    let committed = term_there.or(declared);
 
     match (committed, by) {
         (Some(committed), _) if committed != term => EntryStatus::Superseded {
@@ -326,10 +333,7 @@ fn known_state(world: &World, witness: &Witness, server: &Server, index: LogInde
                 commit_index: node.map(Node::commit_index),
             },
         },
-        (Some(_), None) => EntryStatus::CommittedUnknown {
-            term,
-            first: witness.commit(index),
-        },
+        (Some(_), None) => EntryStatus::CommittedUnknown { term, first },
         (None, None) => EntryStatus::Waits {
             term,
             what: uncommitted(world, witness, server, index, term),
@@ -342,14 +346,17 @@ fn is_outdated_leader(world: &World, witness: &Witness, term: Term) -> bool {
         || witness.successor(term).is_some()
 }
 
-/// Another server that knows a committed entry at `index`, and the entry's term. The term is `None` if all such servers
-/// have only a snapshot of it.
+/// A server that knows a committed entry at `index`, and the entry's term. The term is `None` if all such servers have
+/// only a snapshot of it.
 fn committed_elsewhere(
     world: &World,
-    id: NodeId,
+    except: NodeSet,
     index: LogIndex,
 ) -> Option<(NodeId, Option<Term>)> {
-    let others = world.servers().iter().filter(|other| other.id() != id);
+    let others = world
+        .servers()
+        .iter()
+        .filter(|other| !except.contains(other.id()));
     let knowing = others.filter(|other| other.commit_index() >= index);
     knowing
         .map(|other| (other.id(), other.log().term_at(index)))

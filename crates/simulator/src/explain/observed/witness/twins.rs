@@ -2,23 +2,29 @@
 //!
 //! By Log Matching there are no twins. That rests on Election Safety, which a wiped disk or a changed rule can violate.
 
-use std::collections::VecDeque;
-use std::sync::Arc;
-
 use flotilla_raft::{Entry, LogIndex, Payload, Term};
+use rpds::RedBlackTreeMapSync;
 
 use super::OperationEntry;
+use crate::recent_vec::RecentVec;
 use crate::sim::kv::SharedCommand;
-use crate::sim::{Server, World};
+use crate::sim::{Server, World, are_twins};
 
-/// Older entries are known only by their index and term.
+/// The least number of committed entries that are remembered while Log Matching holds.
 const ENTRIES_KEPT: usize = 64;
 
-/// The latest committed entries. It stays empty until a run can have twins.
+/// It stays empty until a run can have twins.
+///
+/// An entry is forgotten only while Log Matching holds, so it has no twin then. A later twin is among the `latecomers`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CommittedContents {
     pub is_needed: bool,
-    entries: Arc<VecDeque<(LogIndex, Entry<SharedCommand>)>>,
+    /// The last committed index. `None` until a run can have twins.
+    last: Option<LogIndex>,
+    /// The committed entries, in order of their indices.
+    entries: RecentVec<(LogIndex, Entry<SharedCommand>)>,
+    /// The entries that a leader appended at an index at which an entry of its term was already committed.
+    latecomers: RedBlackTreeMapSync<LogIndex, Vec<Entry<SharedCommand>>>,
 }
 
 impl CommittedContents {
@@ -28,30 +34,62 @@ impl CommittedContents {
         world: &World,
         last: LogIndex,
         term_at: impl Fn(LogIndex) -> Option<Term>,
+        do_logs_match: impl Fn() -> bool,
     ) {
-        let noted = self.entries.back().map_or(0, |(index, _)| index.0);
-        let first = noted.max(last.0.saturating_sub(ENTRIES_KEPT as u64)) + 1;
+        let recent = LogIndex(last.0.saturating_sub(ENTRIES_KEPT as u64));
+        let noted = self.last.replace(last).unwrap_or(recent);
 
-        for index in (first..=last.0).map(LogIndex) {
+        for index in (noted.0 + 1..=last.0).map(LogIndex) {
             if let Some(entry) = committed_entry(world, index, term_at(index)) {
-                let entries = Arc::make_mut(&mut self.entries);
-                if entries.len() == ENTRIES_KEPT {
-                    entries.pop_front();
+                self.entries.push((index, entry.clone()));
+                if self.entries.is_due(ENTRIES_KEPT) && do_logs_match() {
+                    self.entries.forget_before(usize::MAX);
                 }
-                entries.push_back((index, entry.clone()));
             }
         }
     }
 
-    /// The newest comes first.
-    pub fn twins_in(&self, server: &Server) -> impl Iterator<Item = LogIndex> {
-        let entries = self.entries.iter().rev();
-        entries.filter_map(|(index, entry)| server.has_twin(*index, entry).then_some(*index))
+    /// Looks at the entry that a leader has just appended. `committed` is the term of the committed entry at that index.
+    pub fn appended(&mut self, leader: &Server, index: LogIndex, committed: Term, world: &World) {
+        let entry = leader.log().get(index);
+        let Some(entry) = entry.filter(|entry| entry.term == committed) else {
+            return;
+        };
+        // Two leaders of one term may both append a no-op at the same index.
+        let servers = world.servers().iter();
+        let copies = servers.filter(|server| server.log().get(index) == Some(entry));
+
+        if Some(index) <= self.last && copies.count() == 1 {
+            let mut all = self.latecomers.get(&index).cloned().unwrap_or_default();
+            all.push(entry.clone());
+            self.latecomers.insert_mut(index, all);
+        }
+    }
+
+    pub fn is_twin(&self, index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
+        match self.committed_at(index) {
+            Some(committed) => are_twins(entry, committed),
+            None => self.latecomers_at(index).any(|late| late == entry),
+        }
     }
 
     pub fn has_twin_of(&self, entry: OperationEntry) -> bool {
-        let mut entries = self.entries.iter();
-        entries.any(|(index, committed)| *index == entry.index && entry.is_twin_of(committed))
+        match self.committed_at(entry.index) {
+            Some(committed) => entry.is_twin_of(committed),
+            None => self
+                .latecomers_at(entry.index)
+                .any(|late| late.term == entry.term && !entry.is_twin_of(late)),
+        }
+    }
+
+    fn committed_at(&self, index: LogIndex) -> Option<&Entry<SharedCommand>> {
+        let place = self.entries.partition_point(|(at, _)| *at < index);
+        let (at, entry) = self.entries.get(place)?;
+        (*at == index).then_some(entry)
+    }
+
+    fn latecomers_at(&self, index: LogIndex) -> impl Iterator<Item = &Entry<SharedCommand>> {
+        self.latecomers.get(&index).into_iter().flatten()
     }
 }
 
