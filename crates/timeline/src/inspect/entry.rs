@@ -52,17 +52,29 @@ pub(super) fn fields(entry: &Entry<SharedCommand>) -> Vec<Field> {
 }
 
 /// Tells if the node has stored the entry, has it on disk, knows that it is committed, and has applied it. A snapshot
-/// has the entry only if that entry was committed.
-pub(super) fn stages(server: &Server, witness: &Witness, index: LogIndex, term: Term) -> [bool; 4] {
-    let has = match server.log().term_at(index) {
+/// has the entry only if that entry was committed. Without its `contents`, every entry of that term counts.
+pub(super) fn stages(
+    server: &Server,
+    witness: &Witness,
+    (index, term): (LogIndex, Term),
+    contents: Option<&Entry<SharedCommand>>,
+) -> [bool; 4] {
+    let log = server.log();
+    let has_term = match log.term_at(index) {
         Some(found) => found == term,
         None => {
-            server.log().covers(index, term)
+            log.covers(index, term)
                 && witness
                     .committed_term(index)
                     .is_none_or(|committed| committed == term)
         }
     };
+    let has_twin = contents.is_some_and(|entry| match log.get(index) {
+        Some(_) => server.has_twin(index, entry),
+        None => witness.is_twin_at(index, entry),
+    });
+
+    let has = has_term && !has_twin;
     [
         has,
         has && server.durable_index() >= index,
@@ -83,8 +95,8 @@ fn copies(
     let mut rows = Vec::new();
     for server in world.servers() {
         let found = server.log().term_at(index);
-        let [has, durable, committed, applied] = stages(server, witness, index, term)
-            .map(|stage| stage && !server.has_twin(index, entry));
+        let [has, durable, committed, applied] =
+            stages(server, witness, (index, term), Some(entry));
         let counted = leader.and_then(|leader| leader.counted_index(server.id()));
         let fields = vec![
             Field::new("stored", has),

@@ -2,9 +2,10 @@
 //! The run does not store them for every entry, so this module replays it from the last checkpoint without the entry,
 //! and skips from checkpoint to checkpoint where nothing changed.
 
-use flotilla_raft::{LogIndex, NodeId, Term, Time};
+use flotilla_raft::{Entry, LogIndex, NodeId, Term, Time};
 use flotilla_simulator::scenario::{Advance, Run};
-use flotilla_simulator::sim::World;
+use flotilla_simulator::sim::kv::SharedCommand;
+use flotilla_simulator::sim::{Server, World};
 
 use super::entry;
 use crate::{BranchId, Timeline};
@@ -50,6 +51,8 @@ pub struct EntryHistory {
     branch: BranchId,
     index: LogIndex,
     term: Term,
+    /// Tells the entry from others with its index and term.
+    contents: Option<Entry<SharedCommand>>,
     run: Run,
     /// The tick of the next checkpoint, where the replay tries to skip ahead.
     next_checkpoint: u64,
@@ -61,17 +64,33 @@ pub struct EntryHistory {
 }
 
 impl EntryHistory {
-    /// Starts a replay of the current branch.
+    /// Starts a replay of the current branch. If Log Matching is violated, it follows all entries with this index and term.
     pub fn new(timeline: &Timeline, index: LogIndex, term: Term) -> Self {
+        Self::start(timeline, (index, term), None)
+    }
+
+    /// Starts a replay that follows only this entry.
+    #[doc(hidden)]
+    pub fn of_entry(timeline: &Timeline, index: LogIndex, entry: &Entry<SharedCommand>) -> Self {
+        Self::start(timeline, (index, entry.term), Some(entry))
+    }
+
+    fn start(
+        timeline: &Timeline,
+        (index, term): (LogIndex, Term),
+        contents: Option<&Entry<SharedCommand>>,
+    ) -> Self {
         let run = timeline.last_kept_without(&|run| {
             let mut servers = run.world().servers().iter();
-            servers.any(|server| entry::stages(server, run.witness(), index, term)[STORED])
+            servers
+                .any(|server| entry::stages(server, run.witness(), (index, term), contents)[STORED])
         });
 
         let mut history = Self {
             branch: timeline.branch().id(),
             index,
             term,
+            contents: contents.cloned(),
             run,
             next_checkpoint: 0,
             nodes: Vec::new(),
@@ -88,6 +107,17 @@ impl EntryHistory {
     pub fn is_of(&self, timeline: &Timeline, index: LogIndex, term: Term) -> bool {
         (self.branch, self.index, self.term) == (timeline.branch().id(), index, term)
             && timeline.run().world().events() >= self.lost
+    }
+
+    /// Like [`Self::is_of`], for a replay from [`Self::of_entry`].
+    #[doc(hidden)]
+    pub fn is_of_entry(
+        &self,
+        timeline: &Timeline,
+        index: LogIndex,
+        entry: &Entry<SharedCommand>,
+    ) -> bool {
+        self.is_of(timeline, index, entry.term) && self.contents.as_ref() == Some(entry)
     }
 
     /// Replays at most `most` ticks or skips. Returns `true` at the playhead, or when every node has applied the entry.
@@ -152,12 +182,17 @@ impl EntryHistory {
                 .all(|(_, times)| times.iter().all(Option::is_some))
     }
 
+    fn stages(&self, server: &Server, run: &Run) -> [bool; STAGES] {
+        let id = (self.index, self.term);
+        entry::stages(server, run.witness(), id, self.contents.as_ref())
+    }
+
     /// Tells if a node has reached another stage in `run`, or has lost the entry.
     fn has_news(&self, run: &Run) -> bool {
         run.world().servers().iter().any(|server| {
             let row = self.nodes.iter().find(|(id, _)| *id == server.id());
             let times = row.map_or([None; STAGES], |(_, times)| *times);
-            let reached = entry::stages(server, run.witness(), self.index, self.term);
+            let reached = self.stages(server, run);
             let mut stages = times.iter().zip(reached);
             has_lost(&times, reached) || stages.any(|(time, reached)| reached && time.is_none())
         })
@@ -167,7 +202,7 @@ impl EntryHistory {
         let world = self.run.world();
         let time = EventTime::of(world);
         for server in world.servers() {
-            let reached = entry::stages(server, self.run.witness(), self.index, self.term);
+            let reached = self.stages(server, &self.run);
             let row = match self.nodes.iter().position(|(id, _)| *id == server.id()) {
                 Some(row) => row,
                 None if reached[STORED] => {

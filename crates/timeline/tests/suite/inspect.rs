@@ -229,6 +229,46 @@ fn snapshot_holds_no_copy_of_uncommitted_entry() {
     assert_eq!(nodes, [s(1)]);
 }
 
+/// S1 and S3 both lead term 1. At index 2, S1 has p=7, and the others have q=8.
+fn with_twins(later_steps: &str) -> Timeline {
+    let text = include_str!("../../../../tests/data/why/twin-entries.toml");
+    let write = "value = \"8\", node = \"S3\" } },";
+    let mut timeline = Timeline::new(run(&text.replace(write, &format!("{write}{later_steps}"))));
+    timeline.play(Time(1_400_000), usize::MAX, &mut |_| {});
+    timeline
+}
+
+#[test]
+fn history_of_an_entry_leaves_out_its_twin() {
+    let timeline = with_twins("");
+    let world = timeline.run().world();
+    let servers_in_history = |owner| {
+        let index = LogIndex(2);
+        let entry = world.server(owner).unwrap().log().get(index).unwrap();
+        let mut way = EntryHistory::of_entry(&timeline, index, entry);
+        while !way.follow(&timeline, 50) {}
+        let nodes = way.milestones(world.events(), true).nodes;
+        Vec::from_iter(nodes.into_iter().map(|(node, _)| node))
+    };
+
+    assert_eq!(servers_in_history(s(1)), [s(1)]);
+    assert_eq!(servers_in_history(s(2)), [s(3), s(2)]);
+}
+
+#[test]
+fn snapshot_holds_no_copy_of_a_twin() {
+    let timeline = with_twins("{ at = '1s', snapshot = 'S2' },");
+    let run = timeline.run();
+    let (node, index) = (s(1), LogIndex(2));
+    assert_eq!(run.world().server(s(2)).unwrap().log().get(index), None);
+
+    let entry = of(run, Subject::Entry { node, index }).expect("it is there");
+    assert_eq!(
+        value(&entry, GroupName::Copies, "nodes.S2.stored"),
+        false.into()
+    );
+}
+
 #[test]
 fn json_is_deterministic() {
     let mut run = Run::new(file("chaos_snapshots"), 2);

@@ -1,11 +1,12 @@
 //! Collects the facts about the inspected subject: its fields, its explanation, its changes in the
 //! last event, and its history.
 
-use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
+use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet};
 use flotilla_simulator::explain::answer::Reasoning;
 use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::Server;
+use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_timeline::inspect::{EntryHistory, Inspection, MessageHistory, changes, inspect};
 use flotilla_timeline::{BranchId, Timeline};
 
@@ -42,7 +43,7 @@ impl Followed {
     fn is_of(&self, timeline: &Timeline, subject: Subject) -> bool {
         match (self, subject) {
             (Self::Way(way), Subject::Entry { .. }) => entry_of(timeline.run(), subject)
-                .is_some_and(|(index, term)| way.is_of(timeline, index, term)),
+                .is_some_and(|(index, entry)| way.is_of_entry(timeline, index, entry)),
             (Self::Past(past), Subject::Message(id)) => past.is_of(timeline, id),
             _ => false,
         }
@@ -122,8 +123,8 @@ impl Inspecting {
                 Subject::Message(id) => {
                     Some(Followed::Past(Box::new(MessageHistory::new(timeline, id))))
                 }
-                subject => entry_of(timeline.run(), subject).map(|(index, term)| {
-                    Followed::Way(Box::new(EntryHistory::new(timeline, index, term)))
+                subject => entry_of(timeline.run(), subject).map(|(index, entry)| {
+                    Followed::Way(Box::new(EntryHistory::of_entry(timeline, index, entry)))
                 }),
             };
         }
@@ -220,12 +221,11 @@ impl Inspecting {
     }
 }
 
-fn entry_of(run: &Run, subject: Subject) -> Option<(LogIndex, Term)> {
+fn entry_of(run: &Run, subject: Subject) -> Option<(LogIndex, &Entry<SharedCommand>)> {
     let Subject::Entry { node, index } = subject else {
         return None;
     };
-    let term = run.world().server(node)?.log().get(index)?.term;
-    Some((index, term))
+    Some((index, run.world().server(node)?.log().get(index)?))
 }
 
 /// Explains each other voter's decision, if `subject` is a candidate.
