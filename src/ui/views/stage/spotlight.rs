@@ -118,11 +118,9 @@ impl Frame<'_> {
                 .find(|brush| brush.server.node.role != RoleView::Down)
                 .map(disc)
         } else if has(PicturePart::Counts) {
-            let (centre, radius) = named
-                .clone()
-                .find(|brush| brush.server.votes.is_some())
-                .map(disc)?;
-            Some((centre.moved(0.0, -radius - 12.0 * sizes.unit), radius))
+            let server = named.clone().find(|brush| brush.server.votes.is_some())?;
+            let (middle, (width, _)) = self.tallies()[self.layout.position_of(server.id())].area;
+            Some((middle, width / 2.0))
         } else if has(PicturePart::Client)
             && spotlight.servers.len() < 2
             && self.scene.client.is_some()
