@@ -5,7 +5,8 @@ use std::f64::consts::TAU;
 
 use flotilla_app::session::view::Banks;
 
-use super::layout::{Curve, FEW_SERVERS, Layout, angle};
+use super::layout::{Area, Curve, FEW_SERVERS, Layout, angle, box_distance};
+use super::sizes::ClientLook;
 use super::stands::Stand;
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::point::Point;
@@ -16,6 +17,8 @@ const STEP: f64 = 20.0;
 const STRAIGHT: usize = 3;
 /// A client leaves this width free for a river that may come, in units.
 const BED: f64 = 10.0;
+/// The water reaches its full width so many points after its spring.
+const SPRING: f64 = 4.0;
 
 /// The place where a river of the table meets the stage's right edge, in pixels of the page.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -34,6 +37,9 @@ pub(super) struct Rivers {
     /// `true` while the user has not made the cut yet.
     pub is_preview: bool,
     land: Land,
+    /// The room of the clients' shared seat, if the rivers come from there. These clients reach both banks, so the water
+    /// springs up after their seat.
+    shared_seat: Option<Area>,
 }
 
 impl Rivers {
@@ -59,8 +65,17 @@ impl Rivers {
 
     fn add(&mut self, rough: Vec<Point>, unit: f64) {
         let course = rounded(&self.land.tightened(rough, self.width / 2.0 + 7.0 * unit));
-        self.outlines.push(self.land.outline(&course, self.width));
+        self.outlines
+            .push(self.land.outline(self.wet_part(&course), self.width));
         self.courses.push(course);
+    }
+
+    fn wet_part<'a>(&self, course: &'a [Point]) -> &'a [Point] {
+        let Some((middle, size)) = self.shared_seat else {
+            return course;
+        };
+        let is_dry = |&point: &Point| box_distance(point, middle, size) == 0.0;
+        &course[course.iter().rposition(is_dry).unwrap_or(0)..]
     }
 
     pub fn draw(&self, pen: &Pen) {
@@ -91,7 +106,7 @@ impl Rivers {
         let ripples = self
             .courses
             .iter()
-            .flat_map(|course| course.iter().skip(9).step_by(15));
+            .flat_map(|course| self.wet_part(course).iter().skip(9).step_by(15));
         for &at in ripples {
             let wave =
                 (-4..=4).map(|step| (2.0 * f64::from(step), 1.6 * f64::sin(1.4 * f64::from(step))));
@@ -143,8 +158,12 @@ pub(super) fn between(layout: &Layout, banks: &Banks, mouths: &[Mouth]) -> River
         .first()
         .map_or(usual, |mouth| mouth.width / layout.scale);
 
+    let is_from_below = banks.groups[0].1.is_multiple_of(layout.seats.len());
+    let has_seat = layout.sizes.client == ClientLook::TwoLines;
+
     let mut rivers = Rivers {
         width,
+        shared_seat: (is_from_below && has_seat).then_some((layout.client, layout.sizes.pill())),
         land: Land::of(layout, banks),
         ..Rivers::default()
     };
@@ -342,6 +361,7 @@ impl Land {
                 .map(widening)
                 .fold(width / 2.0, f64::min)
                 .max(2.0);
+            let half = half * (place as f64 / SPRING).min(1.0).sqrt();
 
             for (bank, side) in banks.iter_mut().zip([-1.0, 1.0]) {
                 let wave =
