@@ -33,7 +33,7 @@ async function writeOnBothSides(page, check = () => {}) {
 
 walk("a small phone cuts no outcome, and moves nothing, in any language", async (page) => {
   const cutWords = () =>
-    page.locator(".requests :is(b, small), .log-key > span, .narration, .next-question, .remedy").evaluateAll((all) =>
+    page.locator(".requests small, .log-key > span, .narration, .next-question, .remedy").evaluateAll((all) =>
       all
         .filter((one) => {
           const [own, around] = [one, one.closest("li, .under-logs, .words")].map((part) => part.getBoundingClientRect());

@@ -198,8 +198,8 @@ impl Workbench {
                 if let Some(verdict) = self.verdict() { { verdict.brief() } } else { { warnings(self) } }
                 <div class="deck">
                     { self.main_view() }
-                    { self.phone_hint() }
                     if is_ready { { self.side() } } else { <div class="side" /> }
+                    { self.phone_hint() }
                 </div>
                 if has_details && is_ready { <Details controls={details.clone()} tabs={self.tabs(tool)} beside_tabs={self.start_again_button()} /> }
                 if *self.arrangement.shows_members { { self.members_dialog() } }

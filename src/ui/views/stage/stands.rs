@@ -22,6 +22,8 @@ const WATER: f64 = 25.0;
 const WRONG_BANK: f64 = 100.0 * OVERLAP;
 /// A stand beyond an empty bed is still better than one that covers something.
 const BEYOND_BED: f64 = OVERLAP;
+/// The cost of a stand within the ring, at text size 1. A card without its belief is better.
+const AMONG_MESSAGES: f64 = 1.25 * StandForm::Name.cost();
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Stand {
@@ -196,6 +198,7 @@ impl Layout {
             + 2.0 * (1.3 * length - to_other).max(0.0)
             + 30.0 * text * (1.1 - self.outwardness(stand.middle)).max(0.0)
             + 2.0 * text * f64::from(is_behind_label)
+            + AMONG_MESSAGES * text * f64::from(self.outwardness(stand.middle) < 0.9)
             + text * stand.form.cost()
     }
 
