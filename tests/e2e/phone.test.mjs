@@ -42,6 +42,10 @@ walk("a small phone cuts no outcome, and moves nothing, in any language", async 
         .map((one) => one.textContent),
     );
   const places = () => Promise.all([".stage", ".logs", ".requests", ".act"].map((part) => page.locator(part).boundingBox()));
+  const fillForm = async (key, value) => {
+    await page.locator("input[name=key]").fill(key);
+    await page.locator("input[name=value]").fill(value);
+  };
 
   for (const language of ["English", "Español", "Português", "中文"]) {
     await page.locator("#run").tap();
@@ -58,12 +62,14 @@ walk("a small phone cuts no outcome, and moves nothing, in any language", async 
     });
     await isSeen(page.locator(".log-key"));
 
-    await page.locator(".operation-form input").nth(1).fill("Ciudad Autónoma de Buenos Aires, Argentina");
+    await fillForm("account:17:birthplace", "Ciudad Autónoma de Buenos Aires");
     await page.locator("#write").tap();
-    await runUntil(page, 8_000_000);
-    await reads(page.locator(".narration"), /Ciudad/);
-    assert.deepEqual(await cutWords(), [], language);
-    await page.locator(".operation-form input").nth(1).fill("1");
+    for (const at of [7_505_000, 8_000_000]) {
+      await runUntil(page, at);
+      await reads(page.locator(".narration"), /Ciudad/);
+      assert.deepEqual(await cutWords(), [], language);
+    }
+    await fillForm("x", "1");
   }
 }, { ...PHONE, viewport: SMALL });
 
