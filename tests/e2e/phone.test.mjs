@@ -98,6 +98,12 @@ walk("a phone reads the clients, the answer, the settings and a server's actions
   await isSeen(page.locator(".hop"));
   await page.getByRole("checkbox", { name: "Let me decide" }).uncheck();
 
+  await fromMenu(page, words.story);
+  const row = button(region(page, words.story), /You partitioned the network/).first();
+  await row.tap();
+  await isSeen(page.locator(".log-name").last());
+  await isSeen(row);
+
   await fromMenu(page, words.settings);
   const settings = region(page, words.settings);
   await counts(settings.getByRole("heading", { level: 3 }), 6);

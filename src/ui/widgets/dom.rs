@@ -1,7 +1,9 @@
 //! Shortcuts to the browser's document.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlCanvasElement, HtmlElement};
+use web_sys::{
+    Document, Element, HtmlCanvasElement, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition,
+};
 use yew::NodeRef;
 
 /// Returns `None` in a worker.
@@ -30,6 +32,13 @@ pub(crate) fn all(parent: &Element, selector: &str) -> Vec<Element> {
     };
     let found = (0..found.length()).filter_map(|place| found.get(place));
     found.map(JsCast::unchecked_into).collect()
+}
+
+/// Scrolls as little as shows the whole element.
+pub(crate) fn scroll_into_sight(element: &Element) {
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 /// Creates a canvas that is not in the page.

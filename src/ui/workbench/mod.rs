@@ -131,6 +131,9 @@ pub(crate) fn use_workbench(app: &AppHandle) -> Rc<Workbench> {
     });
 
     use_effect(|| _ = phone::place_remark());
+    use_effect_with(state.details().shows_moment, |_| {
+        _ = phone::show_current_row()
+    });
 
     Rc::new(Workbench {
         app: app.clone(),

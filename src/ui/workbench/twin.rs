@@ -6,7 +6,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::{Session, WhyAct};
 use flotilla_text::i18n::labelled;
-use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::why::WhyTexts;
@@ -14,6 +14,7 @@ use super::{TermTooltip, Workbench};
 use crate::ui::browser::AppHandle;
 use crate::ui::texts::PageTexts;
 use crate::ui::views::stage::headline;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{CLUSTER, TwinRun, focus_in_place};
 use crate::ui::widgets::text::use_lang;
 
@@ -145,9 +146,7 @@ fn TwinAnswer(props: &TwinAnswerProps) -> Html {
     // In an upright window, the panel lies below its run.
     use_effect_with((node.clone(), props.selected), |(node, _)| {
         if let Some(panel) = node.cast::<Element>() {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            panel.scroll_into_view_with_scroll_into_view_options(&options);
+            dom::scroll_into_sight(&panel);
         }
     });
 

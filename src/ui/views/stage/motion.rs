@@ -57,7 +57,7 @@ pub(super) enum MotionOrigin {
     Role(RoleView, Term),
     Voter(NodeId),
     Votes(Quorums),
-    Layout(Layout),
+    Layout(Box<Layout>),
     /// A message, and the part of its way that it covered.
     Flight(FlightView, f64),
     Request(FlightView),
@@ -191,7 +191,7 @@ impl Motions {
     /// The groups have changed, and `before` was the layout until now.
     pub fn regroup(&mut self, before: &Layout) {
         let from = self.gliding(before).unwrap_or_else(|| before.clone());
-        self.start(Mover::Seats, MotionOrigin::Layout(from), SPREAD);
+        self.start(Mover::Seats, MotionOrigin::Layout(Box::new(from)), SPREAD);
     }
 
     /// Breaks the lost messages that have reached their end, which `ends` gives as parts of their ways.

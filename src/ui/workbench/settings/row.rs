@@ -2,7 +2,7 @@
 
 use flotilla_app::session::RunId;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlFormElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{Element, HtmlFormElement};
 use yew::prelude::*;
 
 use super::SettingsProps;
@@ -92,9 +92,7 @@ fn mark_problem(row: &Element, is_refused: bool) {
     }
 
     if is_refused {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        row.scroll_into_view_with_scroll_into_view_options(&options);
+        dom::scroll_into_sight(row);
     }
 }
 

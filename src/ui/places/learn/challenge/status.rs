@@ -8,13 +8,14 @@ use flotilla_rules::definition;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Task;
 use flotilla_text::i18n::{Lang, paragraph};
-use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::texts::ChallengeTexts;
 use crate::ui::places::learn::press;
 use crate::ui::places::learn::texts::LessonTexts;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::workbench::Workbench;
 
@@ -85,9 +86,7 @@ fn Reveal(props: &RevealProps) -> Html {
         if let Some(end) = end.cast::<Element>()
             && (props.hints > 0 || props.has_outcome)
         {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            end.scroll_into_view_with_scroll_into_view_options(&options);
+            dom::scroll_into_sight(&end);
         }
     });
     html! { <div ref={end} /> }

@@ -8,9 +8,7 @@ use flotilla_app::grading::{Grades, GradingMsg, MarkField, MarkingMsg};
 use flotilla_course::grading::{AnswerMark, EqualAnswers, Markbook, MarkedExperiment, Points};
 use flotilla_text::i18n::width_in_letters;
 use wasm_bindgen::JsCast;
-use web_sys::{
-    HtmlInputElement, HtmlTextAreaElement, ScrollIntoViewOptions, ScrollLogicalPosition,
-};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::table::name;
@@ -292,9 +290,7 @@ fn focus_and_select(id: &str) {
         return;
     };
     if let Ok(Some(row)) = element.closest(".separate, li") {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        row.scroll_into_view_with_scroll_into_view_options(&options);
+        dom::scroll_into_sight(&row);
     }
 
     focus(&[id]);
