@@ -105,7 +105,9 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
     let opener = use_memo((), |()| {
         dom::document().and_then(|page| page.active_element())
     });
-    use_effect_with((panel.clone(), props.label.clone()), |(panel, _)| {
+    // A window that changes its width can add or remove the fold, which replaces the focused item.
+    let content = (props.label.clone(), props.fold.is_some());
+    use_effect_with((panel.clone(), content), |(panel, _)| {
         if let Some(panel) = panel.cast::<HtmlElement>() {
             // Fails only for a popover that is open already.
             let _ = panel.show_popover();
