@@ -168,7 +168,8 @@ impl Truth<'_> {
     /// The keepers of the entry that `owner` has. Two leaders of one term make different entries with the same term.
     pub fn copies(&self, owner: NodeId, index: LogIndex) -> NodeSet {
         let log = self.server(owner).log();
-        let term = log.term_at(index).unwrap();
+        // A snapshot covers an index whatever its term was.
+        let term = log.term_at(index).unwrap_or_default();
         self.those(|server| {
             let both = server.log().get(index).zip(log.get(index));
             server.keeps(index, term)

@@ -376,7 +376,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     ChangeWaitsForCommit(index) => [at.server(at.actor()).commit_index() < index],
     ChangeWaitsForLearners(learners, index) => [
         is_subset(learners.0, at.members(at.actor()).learners()),
-        !is_subset(learners.0, at.keepers(index, at.server(at.actor()).log().term_at(index).unwrap_or_default())) || at.is_outdated(at.actor()),
+        !is_subset(learners.0, at.copies(at.actor(), index)) || at.is_outdated(at.actor()),
     ],
     ChangeWaitsForReply(learners, index) => [each(learners.0, |learner| at.server(learner).log().last_index() >= index)],
     QueuedChanges(count) => [node(at, at.actor()).waiting_change().is_some_and(|(_, queued)| queued == count)],
@@ -1097,8 +1097,13 @@ fn is_on_majority_in_own_term(at: &Truth<'_>) -> bool {
         && is_majority(keepers, members)
 }
 
+/// A server that has committed another entry with the same index and term knows nothing of this one.
 fn knows(at: &Truth<'_>, server: NodeId) -> bool {
-    at.server(server).commit_index() >= at.index()
+    let [own, other] = [at.this_server(), at.server(server)].map(|one| one.log().get(at.index()));
+    let has_twin = own
+        .zip(other)
+        .is_some_and(|(own, other)| own.term == other.term && own != other);
+    at.server(server).commit_index() >= at.index() && !has_twin
 }
 
 fn has_committed_first(at: &Truth<'_>, leader: NodeId, term: Term, time: Time) -> bool {
