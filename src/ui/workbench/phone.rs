@@ -23,7 +23,7 @@ catalogue! {
 }
 
 /// A phone shows a remark between the table and the form. If it lacks the room there, it lies over the headline instead.
-/// That depends on its words, on the number of servers, on the notes above the ring, and on an open sheet.
+/// A long remark, many servers, a note above the ring, or an open sheet can take that room.
 pub(super) fn place_remark() -> Option<()> {
     const OVER_HEADLINE: &str = "data-over-headline";
     let find = |selector| dom::document()?.query_selector(selector).ok()?;

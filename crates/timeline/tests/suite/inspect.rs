@@ -208,7 +208,8 @@ fn snapshot_holds_no_copy_of_uncommitted_entry() {
         first(s(2)) > Some(LogIndex(2)),
         "S2 has dropped what it has there"
     );
-    let (node, index) = (s(1), LogIndex(2));
+    let node = s(1);
+    let index = LogIndex(2);
     let entry = of(run, Subject::Entry { node, index }).expect("it is there");
     for name in ["stored", "durable", "committed", "applied"] {
         let path = format!("nodes.S2.{name}");
@@ -259,7 +260,8 @@ fn history_of_an_entry_leaves_out_its_twin() {
 fn snapshot_holds_no_copy_of_a_twin() {
     let timeline = with_twins("{ at = '1s', snapshot = 'S2' },");
     let run = timeline.run();
-    let (node, index) = (s(1), LogIndex(2));
+    let node = s(1);
+    let index = LogIndex(2);
     assert_eq!(run.world().server(s(2)).unwrap().log().get(index), None);
 
     let entry = of(run, Subject::Entry { node, index }).expect("it is there");

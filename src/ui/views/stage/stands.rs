@@ -40,7 +40,7 @@ pub(super) enum StandForm {
     Wide,
     /// The belief takes two lines.
     Tall,
-    /// Only the name.
+    /// The card has no room for the belief.
     Name,
 }
 
@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn on_a_phone_the_client_of_each_of_five_servers_shows_its_belief() {
+    fn client_cards_on_a_phone_have_room_for_the_belief() {
         for stage in [(374.0, 197.0), (374.0, 190.0), (344.0, 190.0)] {
             for server in (0..5).map(NodeId::from_index) {
                 let layout = Layout::largest(5, ClientLook::Cards, stage)

@@ -72,7 +72,7 @@ fn violation_names_no_twin_as_a_keeper() {
 }
 
 #[test]
-fn leader_that_declares_a_twin_knows_nothing_of_the_committed_entry() {
+fn declaring_a_twin_is_not_knowing_of_the_commit() {
     // S2 and S3 store p=7, but S1 gets no reply. They keep it when S5 sends q=8.
     let only_out = "{ at = '200ms', partition = [['S1', 'S2', 'S3'], ['S4', 'S5']] }, \
                     { heal = { between = ['S1', 'S2'] } }, { heal = { between = ['S1', 'S3'] } }, \
