@@ -196,7 +196,7 @@ walk("the language follows the browser and the user's choice", async (page) => {
   assert.equal(await lang(), "es");
   await eventually(async () => assert.match(await page.title(), /(servidor|votos|plazo|lidera).* · Flotilla$/));
   await fromMenu(page, "Português", "Menú");
-  await button(page, "Relato").waitFor();
+  await eventually(async () => assert.equal(await lang(), "pt"));
   await page.reload();
   await button(page, "Relato").waitFor();
   assert.equal(await lang(), "pt");
