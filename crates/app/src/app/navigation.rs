@@ -90,13 +90,14 @@ impl App {
     }
 
     /// Two states with the same page share an entry in the browser's history. Typing and acting make no new page, but
-    /// another starting point does.
+    /// another starting point does, and so does the example of *Your Raft* while it loads.
     pub(super) fn page(&self) -> (Screen, Option<Route>) {
         let screen = self.screen();
         let route = if screen == Screen::Lab {
             self.starting_point().map(Route::Start)
         } else {
-            matches!(screen, Screen::Card | Screen::Exercise).then(|| self.route())
+            let has_pages = matches!(screen, Screen::Card | Screen::Exercise | Screen::YourRaft);
+            has_pages.then(|| self.route())
         };
         (screen, route)
     }

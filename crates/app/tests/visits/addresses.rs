@@ -63,6 +63,19 @@ fn typed_logs_survive_their_address() {
 }
 
 #[test]
+fn back_leads_from_the_example_to_your_raft() {
+    let mut tab = Tab::new();
+    tab.go_to(Place::YourRaft);
+    tab.follow("example-log");
+    assert_eq!(tab.app.screen(), Screen::Report);
+
+    tab.traverse(-1);
+    assert_eq!(tab.app.screen(), Screen::YourRaft);
+    tab.traverse(1);
+    assert_eq!(tab.app.screen(), Screen::Report);
+}
+
+#[test]
 fn back_and_forward_walk_through_screens_and_cards() {
     let mut tab = Tab::new();
     tab.go_to(Place::Learn);
