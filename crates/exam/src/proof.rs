@@ -84,7 +84,7 @@ pub fn scenario(logs: &Logs, claim: Claim, lang: Lang) -> Option<Scenario> {
     })
 }
 
-/// Tells the run of a proof: each leader with the voters that elected it, and when the claim is proved.
+/// Tells the run of a proof: each leader with the votes that it had counted when it won, and when the claim is proved.
 pub fn story(proof: &Scenario, claim: Option<Claim>, lang: Lang) -> Vec<String> {
     let mut run = Run::new(proof.clone().into(), proof.seed);
     let mut story = Vec::new();
@@ -93,6 +93,7 @@ pub fn story(proof: &Scenario, claim: Option<Claim>, lang: Lang) -> Vec<String> 
         if let Some(leader) = run.world().leader()
             && let Some(won) = run.witness().election(leader)
             && won.term > last_won_term
+            && let Some(votes) = run.witness().counted_votes(leader)
         {
             last_won_term = won.term;
             story.push(say!(
@@ -101,7 +102,7 @@ pub fn story(proof: &Scenario, claim: Option<Claim>, lang: Lang) -> Vec<String> 
                 time = won.at.rounded_in(lang),
                 leader,
                 term = won.term,
-                voters = list_with_and(won.votes.nodes().iter(), lang)
+                voters = list_with_and(votes.nodes().iter(), lang)
             ));
         }
     }

@@ -231,6 +231,15 @@ fn real_follower_answers_as_the_exercise_says() {
 }
 
 #[test]
+fn story_names_as_many_voters_as_the_headline_counts() {
+    let proof = proof(&read("1 2 / 1 / 1 / 1 / 1"), Claim::Wins(s(1)));
+    assert_eq!(
+        story(&proof, None, Lang::English),
+        ["At 0.025 s, S1 wins term 3, elected by S1, S2 and S3."]
+    );
+}
+
+#[test]
 fn election_runs_without_the_servers_that_are_down() {
     let logs = read("1 2 (down) / 1 / 1");
     assert!(scenario(&logs, Claim::Wins(s(1)), Lang::English).is_none());

@@ -765,7 +765,8 @@ impl Witness {
     }
 
     /// The votes that a server has counted in that election. A leader stops counting when it wins.
-    pub(crate) fn counted_votes(&self, node: NodeId) -> Option<Count> {
+    #[doc(hidden)]
+    pub fn counted_votes(&self, node: NodeId) -> Option<Count> {
         Some(self.nodes.get(node.index())?.election?.votes)
     }
 
