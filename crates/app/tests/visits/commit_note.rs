@@ -46,6 +46,15 @@ fn sentence_follows_the_knowledge_of_a_write() {
 }
 
 #[test]
+fn command_that_stands_twice_is_named_by_its_index() {
+    let mut run = run("title = 'T'\nstep = [{ timeout = 'S1' },
+        { at = '300ms', put = { key = 'x', value = '1' } }, { at = '500ms', put = { key = 'x', value = '1' } },
+        { at = '900ms', crash = 'all' }]");
+    run.run_to(at_millis(950));
+    assert!(said(&run).unwrap().starts_with("Entry 3 is committed"));
+}
+
+#[test]
 fn figure_8_has_a_majority_but_no_commit() {
     let figure = project_file("course/figures/overwritten.toml");
     let mut run = run(&figure[figure.find("title =").unwrap()..figure.find("[lesson]").unwrap()]);

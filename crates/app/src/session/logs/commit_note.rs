@@ -3,14 +3,16 @@
 use flotilla_raft::{Entry, LogIndex, Payload};
 use flotilla_simulator::explain::facts::MisleadingCommit;
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::is_starting_entry;
-use flotilla_simulator::sim::kv::SharedCommand;
+use flotilla_simulator::sim::kv::{Operation, SharedCommand};
+use flotilla_simulator::sim::{World, is_starting_entry};
 use flotilla_text::i18n::width_in_letters;
 
 use crate::session::view::{CommandWords, CommitNote};
 
 /// The sentence names an entry with a longer command by its index.
 const COMMAND_LETTERS_MAX: usize = 18;
+/// The search for the same command reads so many entries on each side.
+const NEARBY: usize = 20;
 
 impl CommitNote {
     /// `None` if the rows tell the truth by themselves, or if the run does not show it.
@@ -19,18 +21,33 @@ impl CommitNote {
         Some(Self {
             index: commit.index,
             term: commit.entry.term,
-            command: short_command(commit.index, commit.entry),
+            command: short_command(commit.index, commit.entry)
+                .filter(|_| !has_namesake(&commit, run.world())),
             fact: commit.fact,
         })
     }
 }
 
 fn short_command(index: LogIndex, entry: &Entry<SharedCommand>) -> Option<String> {
-    let Payload::Command(command) = &entry.payload else {
-        return None;
-    };
-
-    let words = CommandWords::of_operation(&command.operation);
+    let words = CommandWords::of_operation(operation(entry)?);
     let is_short = width_in_letters(words.text()) <= COMMAND_LETTERS_MAX;
     (is_short && !is_starting_entry(index, entry)).then(|| words.text().to_owned())
+}
+
+/// `true` if a log has the same command at a nearby index, so that the command would name two columns.
+fn has_namesake(commit: &MisleadingCommit<'_>, world: &World) -> bool {
+    let first = LogIndex(commit.index.0.saturating_sub(NEARBY as u64));
+    let servers = world.servers().iter();
+    let mut entries = servers.flat_map(|server| server.log().iter_from(first).take(2 * NEARBY));
+
+    entries
+        .any(|(index, entry)| index != commit.index && operation(entry) == operation(commit.entry))
+}
+
+fn operation(entry: &Entry<SharedCommand>) -> Option<&Operation> {
+    if let Payload::Command(command) = &entry.payload {
+        Some(&command.operation)
+    } else {
+        None
+    }
 }
