@@ -229,6 +229,16 @@ fn list_order(session: &Session) -> Vec<u64> {
 }
 
 #[test]
+fn retried_request_passes_an_open_one() {
+    let steps = "{ at = '0s', timeout = 'S1' }, { at = '500ms', isolate = 'S1' },
+        { at = '600ms', request = { put = 'x', value = '1', beside = 'S1' } },
+        { at = '700ms', request = { put = 'x', value = '2', beside = 'S1' } },
+        { at = '2s', retry = 1 }";
+    assert_eq!(list_order(&lab_at(1_900, "", steps)), [1, 2]);
+    assert_eq!(list_order(&lab_at(2_100, "", steps)), [2, 1]);
+}
+
+#[test]
 fn automatic_retries_are_listed_after_the_write_they_replace() {
     let steps =
         "{ at = '0s', timeout = 'S1' }, { auto_retry = true }, { at = '500ms', isolate = 'S1' },
@@ -300,6 +310,25 @@ fn phone_prefers_a_clients_open_request_to_its_finished_one() {
         slot_names(&client_lines(&view.requests, &view.clients)),
         "2 3"
     );
+}
+
+#[test]
+fn step_passes_over_the_reply_to_a_near_client() {
+    let steps = "{ at = '0s', timeout = 'S1' },
+        { at = '500ms', request = { put = 'x', value = '1', beside = 'S2' } },
+        { at = '1s', request = { put = 'x', value = '2', beside = 'S2' } }";
+    let session = lab_at(1_000, "", steps);
+
+    // The second write finds the leader at once.
+    for _ in 0..8 {
+        session.act(Act::Step).unwrap();
+        while session.is_playing() {
+            session.tick(FRAME);
+        }
+        let reply = crate::rest::world(&session).operation(2).unwrap().ended;
+        assert_ne!(Some(session.moment().at), reply);
+    }
+    assert_eq!(crate::rest::world(&session).tally().pending, 0);
 }
 
 #[test]

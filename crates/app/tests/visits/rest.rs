@@ -23,7 +23,7 @@ const FRAME: f64 = 0.05;
 #[derive(Debug)]
 pub struct TimedHeadline {
     pub words: String,
-    seconds: f64,
+    pub seconds: f64,
     waited: f64,
 }
 

@@ -4,9 +4,8 @@ use flotilla_app::session::Session;
 use flotilla_app::session::view::{SentencePiece, sentence_pieces};
 use flotilla_text::i18n::{Lang, say, sets_direction};
 
+use crate::last_action::CUT;
 use crate::rest::{headline, lab, skip, step};
-
-const CUT: &str = "partition = [['S3', 'S4'], ['S1', 'S2', 'S5']]";
 
 /// The headline, with each entry in square brackets.
 fn drawn(session: &Session) -> String {

@@ -3,22 +3,24 @@
 use std::rc::Rc;
 
 use flotilla_app::session::act::Act;
+use flotilla_app::session::view::SentenceEntry;
 use flotilla_app::session::{AskedQuestion, Session, WhyAct};
 use flotilla_raft::Span;
 use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
 use flotilla_simulator::explain::narration::FateQuestion;
-use flotilla_simulator::explain::wording::Principle;
+use flotilla_simulator::explain::wording::{EntryFate, Principle};
 use flotilla_simulator::scenario::{Verb, parse};
+use flotilla_simulator::sim::REQUESTS_MAX;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::Lang;
 use test_support::{Random, at_millis, seeds};
 
-use crate::browser::{Tab, node};
+use crate::browser::{Tab, node, project_file};
 use crate::last_action::{
     CUT, OUTAGE, PRESSES, READ, WRITE, answer, assert_names, at_rest, file_at, in_words, pressed,
     run,
 };
-use crate::rest::{first_visit, headline, skip, step, watch, world};
+use crate::rest::{first_visit, headline, opened, skip, step, watch, world};
 
 /// Presses *Why?*, and closes the answer again.
 fn ask(session: &Session) -> (AskedQuestion, Rc<Reasoning>) {
@@ -32,9 +34,8 @@ fn ask(session: &Session) -> (AskedQuestion, Rc<Reasoning>) {
 #[track_caller]
 fn assert_tells(session: &Session, words: &str, first_reason: &str, rule: Principle) -> String {
     let told = headline(session);
-    let (asked, answer) = ask(session);
+    let (_, answer) = ask(session);
     let why = in_words(&answer, session);
-    println!("{told}\n  {} {why}", asked.question);
 
     assert_eq!(told, words);
     assert!(why.starts_with(first_reason), "{why}");
@@ -43,7 +44,7 @@ fn assert_tells(session: &Session, words: &str, first_reason: &str, rule: Princi
     why
 }
 
-fn lab_at(address: &str) -> Session {
+fn lab_of_address(address: &str) -> Session {
     let mut tab = Tab::open(&Rc::default(), address);
     tab.run_for(1_000);
     tab.app.session().clone()
@@ -75,7 +76,7 @@ fn play(session: &Session) {
 
 /// The README's cluster, in which S1 has saved x=1 and leads.
 fn three_servers() -> Session {
-    let session = lab_at("lab/three");
+    let session = lab_of_address("lab/three");
     if world(&session).leader() != Some(node(1)) {
         step(&session, "transfer = 'S1'");
         skip(&session, 500);
@@ -330,7 +331,7 @@ fn prepared_runs_explain_their_headlines() {
             "The retry of x=1 waits: S2 must first commit an entry of its own term. S2 leads. S1 is down.",
             "S2 has no entry of its own term 2 yet.",
             Principle::OWN_TERM,
-            &[],
+            &["A majority stored it in its own term 1, so it was committed"],
         ),
         (
             "earlier-entry-on-every-server",
@@ -402,7 +403,7 @@ fn answer_about_an_open_write_begins_with_its_fate() {
     );
 
     // Without a no-op, the next leader spreads the entry, and may not count its copies.
-    let inherited = lab_at("lab/figure-2");
+    let inherited = lab_of_address("lab/figure-2");
     assert_eq!(world(&inherited).leader(), Some(node(3)));
     for verb in [CUT, WRITE] {
         step(&inherited, verb);
@@ -422,6 +423,30 @@ fn answer_about_an_open_write_begins_with_its_fate() {
         "{why}"
     );
     assert_eq!(answer.principle, Some(Principle::OWN_TERM));
+}
+
+#[test]
+fn news_of_a_holdup_does_not_delay_the_resting_headline() {
+    let session = pressed(&[OUTAGE, READ]);
+    session.act(Act::Play).unwrap();
+    let shots = watch(&session, 20);
+
+    let [.., news, rest] = &shots[..] else {
+        panic!("the headline never changed");
+    };
+    assert!(rest.words.starts_with("The read waits"), "{}", rest.words);
+    assert!(news.seconds < 4.0, "{}", news.seconds);
+}
+
+#[test]
+fn answer_about_a_stuck_write_leaves_out_its_next_attempt() {
+    let session = at_rest(pressed(&["auto_retry = true", CUT, WRITE]));
+    for _ in 0..20 {
+        skip(&session, 50);
+        let why = ask(&session).1.say(Lang::English);
+        assert!(why.starts_with("S3 stores x=1, but cannot"), "{why}");
+        assert!(!why.contains("will next send"), "{why}");
+    }
 }
 
 #[test]
@@ -481,6 +506,52 @@ fn violation_stays_at_rest_after_further_actions() {
     ));
 }
 
+#[test]
+fn violation_under_a_changed_rule_stays_in_the_headline() {
+    let file = project_file("examples/wrong-rules/forget-vote.toml");
+    let session = opened(&file);
+    session.run_until(session.script().until);
+    assert!(!run(&session).monitor().is_safe());
+
+    step(&session, "heal = true");
+    let words = headline(&at_rest(session));
+    assert!(words.starts_with("This run went wrong earlier."), "{words}");
+}
+
+#[test]
+fn retry_of_a_committed_write_has_a_filled_chip() {
+    let narration = file_at("retry-without-a-no-op", 3_000).view().narration;
+    let fates = Vec::from_iter(SentenceEntry::all(&narration).map(|entry| entry.fate));
+    assert_eq!(fates, [EntryFate::Committed]);
+}
+
+#[test]
+fn retry_is_remembered_after_many_later_requests() {
+    let session = pressed(&[CUT, WRITE]);
+    for _ in 0..3 * REQUESTS_MAX {
+        step(
+            &session,
+            "request = { put = 'y', value = '1', beside = 'S1' }",
+        );
+        skip(&session, 400);
+    }
+
+    step(&session, "retry = 1");
+    assert!(run(&session).last_retry(1).is_some());
+}
+
+#[test]
+fn leader_whose_followers_have_left_its_term_cannot_commit_in_it() {
+    let session = pressed(&["partition = [['S3'], ['S1', 'S2'], ['S4', 'S5']]", WRITE]);
+    skip(&session, 1_000);
+
+    let answer = run(&session).answer(WhyQuestion::CannotCommit(node(3)));
+    assert_names(
+        &answer.say(Lang::English),
+        &["x=1 is from term 1. It may still be committed, if a later leader"],
+    );
+}
+
 /// The answer to the first row of the story that has such a question.
 fn answer_of_row(session: &Session, is_such: impl Fn(&WhyQuestion) -> bool) -> String {
     let story = session.story();
@@ -490,7 +561,6 @@ fn answer_of_row(session: &Session, is_such: impl Fn(&WhyQuestion) -> bool) -> S
     session.act(Act::Why(WhyAct::Ask(asked))).unwrap();
     let why = in_words(&answer(session), session);
     session.act(Act::Why(WhyAct::Close)).unwrap();
-    println!("{why}");
     why
 }
 
@@ -602,7 +672,7 @@ fn random_visits_keep_the_first_reason_through_retries() {
     let addresses = ["", "lab/three", "lab/figure-2"];
     let mut steady_waits = 0;
     for seed in 0..seeds(60) {
-        let session = lab_at(addresses[seed as usize % addresses.len()]);
+        let session = lab_of_address(addresses[seed as usize % addresses.len()]);
         let mut random = Random(seed);
         for count in 0..8 {
             let press = PRESSES[random.below(PRESSES.len() as u64) as usize];

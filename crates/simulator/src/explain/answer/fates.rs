@@ -221,11 +221,7 @@ fn committed(why: &mut Reasoner<'_>, request: u64) -> Option<(OperationEntry, Pr
         return Some((entry, Principle::COMMIT));
     }
 
-    why.say(if why.run.witness.is_committed_indirectly(index) {
-        Reason::CommittedIndirectly(write, index, term)
-    } else {
-        Reason::CommittedUnnoticed(write, index, term)
-    });
+    why.say(commit_in_fact(write, entry, why.run));
     why.say(Reason::LearnedByOwnEntry(
         commit.leader,
         commit.index,
@@ -240,6 +236,28 @@ fn committed(why: &mut Reasoner<'_>, request: u64) -> Option<(OperationEntry, Pr
         elections::rise_of(why, reign);
     }
     Some((entry, Principle::OWN_TERM))
+}
+
+/// For a committed entry that no leader has counted in its own term.
+fn commit_in_fact(write: String, entry: OperationEntry, run: Observers<'_>) -> Reason {
+    if run.witness.is_committed_indirectly(entry.index) {
+        Reason::CommittedIndirectly(write, entry.index, entry.term)
+    } else {
+        Reason::CommittedUnnoticed(write, entry.index, entry.term)
+    }
+}
+
+/// Says that a write which still waits is committed. `None` if it is not.
+pub(super) fn earlier_commit(request: u64, run: Observers<'_>) -> Option<Reason> {
+    let entry = effective_entry(request, run).filter(|_| has_fates(run))?;
+    let write = short_form(&run.world.operation(request)?.operation);
+
+    Some(if run.witness.last_committed() < Some(entry.index) {
+        commit_in_fact(write, entry, run)
+    } else {
+        let client = TheClient::of(request, run.world);
+        Reason::CommittedWithoutResult(write, entry.index, client, request)
+    })
 }
 
 /// Says that the newest write up to this index of a server's log may still be committed. `None` if it is committed, or if
@@ -258,8 +276,10 @@ pub(super) fn prospect(holder: NodeId, last: LogIndex, run: Observers<'_>) -> Op
     }
 
     // Only the leader of an entry's own term may count its copies (§5.4.2).
-    let leader = current_leader(run.world);
-    if let Some(leader) = leader.filter(|leader| leader.hard_state().current_term == term) {
+    if let Some(leader) = current_leader(run.world)
+        && leader.hard_state().current_term == term
+        && may_keep_majority(leader, run.world)
+    {
         return Some(Reason::MayStillCommit(write, leader.id(), index, term));
     }
 
@@ -268,6 +288,16 @@ pub(super) fn prospect(holder: NodeId, last: LogIndex, run: Observers<'_>) -> Op
     holders
         .any(|holder| has_electable_log(holder, run.world))
         .then_some(Reason::MayCommitIndirectly(write, index, term))
+}
+
+/// `false` once so many servers are in later terms that the others are no majority.
+fn may_keep_majority(leader: &Server, world: &World) -> bool {
+    let term = leader.hard_state().current_term;
+    let all = world.servers().iter();
+    let followers = all.filter(|server| server.hard_state().current_term <= term);
+    world
+        .configuration_of(leader)
+        .is_quorum(followers.map(Server::id).collect())
 }
 
 /// `true` if a majority could vote for this log, whether or not those servers run now.

@@ -27,7 +27,11 @@ pub(super) fn explain(why: &mut Reasoner<'_>, request: u64, holdup: Holdup) -> O
             why.say_each(awaited_no_op(why.world.server(leader)?));
             Some(Principle::READ)
         }
-        Holdup::LacksOwnEntry(leader) => lacks_own_entry(why, leader),
+        Holdup::LacksOwnEntry(leader) => {
+            let rule = lacks_own_entry(why, leader);
+            why.say_each(fates::earlier_commit(request, why.run));
+            rule
+        }
         Holdup::Paused(server) => {
             why.say(Reason::AtPaused(server));
             why.silently(|why| {

@@ -1,8 +1,9 @@
 //! Decides what holds a request up until somebody acts on the cluster.
 
-use std::fmt;
+use std::fmt::Display;
 
 use flotilla_raft::{NodeId, RequestWait};
+use flotilla_text::i18n::{Lang, Placeholder};
 
 use super::{NoWinnerCause, can_go_on, current_leader, is_followed, is_stranded, running_servers};
 use crate::sim::{OperationRecord, ReadMode, RequestState, Server, World};
@@ -70,10 +71,10 @@ impl Holdup {
     }
 }
 
-/// A question carries it without wording it, but each field of a catalogue needs words.
-impl fmt::Display for Holdup {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(self, f)
+/// A question carries it, but has no words for it.
+impl Placeholder for Holdup {
+    fn in_lang(&self, _: Lang) -> impl Display {
+        ""
     }
 }
 

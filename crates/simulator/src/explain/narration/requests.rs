@@ -278,27 +278,29 @@ pub(super) fn newest_at(server: &Server, is_read: bool, world: &World) -> Option
 
 /// `true` if a leader at which a read waits has just committed something. Otherwise, its no-op gets no sentence.
 pub(super) fn commits_for_read(world: &World) -> bool {
-    let has_read = |id| {
-        world
-            .server(id)
-            .and_then(|leader| newest_at(leader, true, world))
-            .is_some()
-    };
-    world.open_requests().next().is_some()
-        && world.happenings().iter().any(|happening| matches!(*happening, Happening::Rule(id, Rule::LeaderCommit { .. }) if has_read(id)))
+    if world.open_requests().next().is_none() {
+        return false;
+    }
+
+    new_commit(world)
+        .and_then(|(id, ..)| newest_at(world.server(id)?, true, world))
+        .is_some()
+}
+
+/// The leader that has just committed something, with its old and its new commitIndex.
+fn new_commit(world: &World) -> Option<(NodeId, LogIndex, LogIndex)> {
+    let mut happenings = world.happenings().iter();
+    happenings.find_map(|happening| match *happening {
+        Happening::Rule(leader, Rule::LeaderCommit { old, new }) => Some((leader, old, new)),
+        _ => None,
+    })
 }
 
 /// Names the writes of earlier terms that a leader has just committed, except the one that the headline names. No reply
 /// will tell the outcome of an open write. A saved one matters only if a read has waited for that commit.
 pub(super) fn inherited(named: Option<&str>, run: Observers<'_>) -> Option<Sentence> {
     let Observers { world, witness, .. } = run;
-    let (leader, old, new) = world
-        .happenings()
-        .iter()
-        .find_map(|happening| match *happening {
-            Happening::Rule(leader, Rule::LeaderCommit { old, new }) => Some((leader, old, new)),
-            _ => None,
-        })?;
+    let (leader, old, new) = new_commit(world)?;
     if !world.config().raft.policy.is_correct() {
         return None;
     }

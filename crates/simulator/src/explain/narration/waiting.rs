@@ -58,7 +58,11 @@ pub enum WaitingKind {
     Read,
     /// The write comes last, after the earlier ones that wait for the same reason.
     Writes(Vec<NamedWrite>),
-    Retry(NamedWrite),
+    Retry {
+        write: NamedWrite,
+        /// `true` if an earlier attempt is committed.
+        is_committed: bool,
+    },
 }
 
 impl WaitingRequest {
@@ -131,14 +135,18 @@ impl WaitingRequest {
         match &self.kind {
             WaitingKind::Read => &[],
             WaitingKind::Writes(writes) => writes,
-            WaitingKind::Retry(write) => std::slice::from_ref(write),
+            WaitingKind::Retry { write, .. } => std::slice::from_ref(write),
         }
     }
 
     /// The writes whose names the sentence has, each with the state of its entry.
     pub(super) fn named(&self) -> impl Iterator<Item = (&NamedWrite, EntryFate)> {
-        within_limit(self.writes()).iter().map(|write| {
-            if write.term == Term::ZERO {
+        let is_committed =
+            matches!(self.kind, WaitingKind::Retry { is_committed, .. } if is_committed);
+        within_limit(self.writes()).iter().map(move |write| {
+            if is_committed {
+                (write, EntryFate::Committed)
+            } else if write.term == Term::ZERO {
                 (write, EntryFate::Requested)
             } else {
                 (write, EntryFate::Stored)
@@ -161,7 +169,7 @@ impl WaitingRequest {
             WaitingKind::Writes(writes) => {
                 self.line_of_writes(names_or_count(writes, lang), writes.len())
             }
-            WaitingKind::Retry(write) => self.line_of_retry(write.name.clone()),
+            WaitingKind::Retry { write, .. } => self.line_of_retry(write.name.clone()),
         };
         line.say(lang)
     }
@@ -224,7 +232,10 @@ impl WaitingKind {
 
         let named = NamedWrite::in_term(write, term, run.world);
         Some(if is_retry {
-            Self::Retry(named)
+            Self::Retry {
+                write: named,
+                is_committed: fate == Some(WriteFate::Committed),
+            }
         } else {
             Self::Writes(vec![named])
         })

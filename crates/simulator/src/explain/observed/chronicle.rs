@@ -159,7 +159,9 @@ impl Chronicle {
                     }
                 }
                 Happening::Operation { number, step } => match step {
-                    OperationStep::Asked(_) if action.is_some() => self.note_asked(number, fault),
+                    OperationStep::Asked(_) if action.is_some() => {
+                        self.note_asked(number, world, fault)
+                    }
                     OperationStep::Retried
                         if action.is_some()
                             && let Some(place) = self.place_of(number) =>
@@ -373,9 +375,16 @@ impl Chronicle {
         }
     }
 
-    fn note_asked(&mut self, operation: u64, occasion: Occasion) {
+    fn note_asked(&mut self, operation: u64, world: &World, occasion: Occasion) {
         let asked = Arc::make_mut(&mut self.asked);
-        asked.truncate(2 * REQUESTS_MAX);
+        // A request that the user still sees stays, however old it is.
+        let is_unlisted = |old: &Asked| world.requests().all(|number| number != old.operation);
+        if asked.len() > 2 * REQUESTS_MAX
+            && let Some(oldest) = asked.iter().rposition(is_unlisted)
+        {
+            asked.remove(oldest);
+        }
+
         asked.push_front(Asked {
             operation,
             occasion,

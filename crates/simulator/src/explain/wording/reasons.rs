@@ -179,7 +179,7 @@ catalogue! {
         CrashedBeforeReply(server: NodeId, _operation: u64): "{server} crashed before it could reply (§8).";
         HadAppended(server: NodeId, index: LogIndex): "{server} had accepted the request, and appended it as entry {index}.";
         NotLeader(server: NodeId): "Only a leader appends entries, and {server} was not the leader.";
-        NoLeaderToAsk(server: NodeId): "A follower serves a read only after the leader has told it what is committed. {server} had no leader that told it.";
+        NoLeaderToAsk(server: NodeId): "A follower serves a read only after the leader has told it what is committed. No leader had told {server}.";
         /// `client` is "Client A" or "The client".
         NoReply(client: Capital, server: NodeId, _operation: u64): "{client} had got no result from {server}.";
         AwaitedLeader(leader: NodeId, term: Term, time: InWords<Time>): "The request had to wait until {leader} won term {term}, at {time}.";
@@ -627,6 +627,7 @@ catalogue! {
         ReplyToClient(client: TheClient, time: InWords<Time>): "The reply is on its way to {client}, and will arrive at {time} (§8).";
         AtPaused(server: NodeId): "The operation is waiting at {server}, which is paused (§8).";
         AtServer(server: NodeId): "The operation is waiting at {server}.";
+        AttemptAtServer(server: NodeId): "The latest attempt is waiting at {server}.";
         AtEntry(server: NodeId, index: LogIndex): "The operation is waiting at {server} for entry {index}.";
         /// `share` is a count such as "2 of 5 servers".
         NoMajorityRuns(share: Share, count: usize):

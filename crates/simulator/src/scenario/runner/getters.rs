@@ -81,6 +81,13 @@ impl Run {
         open.find(|&request| needs_retry(request, &self.world))
     }
 
+    /// The time of the last press on *Retry* for one of the user's requests.
+    #[doc(hidden)]
+    pub fn last_retry(&self, request: u64) -> Option<Time> {
+        let retry = self.observers().chronicle.last_retry(request)?;
+        Some(retry.at)
+    }
+
     #[doc(hidden)]
     pub fn leader_losses(&self) -> LeaderLosses {
         self.observers().chronicle.leadership.losses

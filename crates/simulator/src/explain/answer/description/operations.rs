@@ -4,8 +4,8 @@ use flotilla_raft::{LogIndex, NoLease, NodeId, Payload, Refusal, RequestWait, Ti
 
 use super::{Describe, Description};
 use crate::explain::facts::{
-    ClientKnowledge, EntryStanding, MissingResult, RequestStanding, has_lost_result, is_committed,
-    recent_indices,
+    ClientKnowledge, EntryStanding, Holdup, MissingResult, RequestStanding, has_lost_result,
+    is_committed, recent_indices,
 };
 use crate::explain::observed::dry_run::reaches;
 use crate::explain::observed::{Count, Removal, RemovedBy};
@@ -120,7 +120,14 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
             entry.describe(to);
         }
         OperationState::AtNode { node, wait, .. } => {
-            to.say(Reason::AtServer(node));
+            // Another server may still have an earlier attempt.
+            let holdup = to
+                .simulated()
+                .and_then(|world| Holdup::of(operation.number, world));
+            to.say(match holdup.and_then(Holdup::server) {
+                Some(other) if other != node => Reason::AttemptAtServer(node),
+                _ => Reason::AtServer(node),
+            });
             wait.describe(to);
             unconfirmed(node, wait, to);
         }

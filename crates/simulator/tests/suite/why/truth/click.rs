@@ -54,7 +54,9 @@ impl Referents {
     pub const fn read(&mut self, reason: &Reason) {
         use Reason::*;
         match *reason {
-            AtServer(server) | ReadIsUnconfirmed(server, _) => self.server = Some(server),
+            AtServer(server) | AttemptAtServer(server) | ReadIsUnconfirmed(server, _) => {
+                self.server = Some(server)
+            }
             AtEntry(server, index)
             | WasOverwritten(index, server, ..)
             | OperationSuperseded(index, server) => {

@@ -26,9 +26,9 @@ pub fn fate(fate: WriteFate, write: &NamedWrite, at: &Truth<'_>) -> Finding {
     let record = at.world.operation(number).unwrap();
     let attempts = attempts(at, number);
     let is_saved = record.outcome == Outcome::Ok(Response::Done);
-    let is_committed = attempts.iter().any(|&(index, term)| {
-        at.is_committed(index, term) || !is_doomed(at, index, term) && at.was_on_quorum(index, term)
-    });
+    let is_committed = attempts
+        .iter()
+        .any(|&(index, term)| is_committed_in_fact(at, index, term));
     let is_declared = attempts
         .iter()
         .any(|&(index, term)| at.is_committed(index, term));
@@ -102,6 +102,11 @@ pub fn is_doomed(at: &Truth<'_>, index: LogIndex, term: Term) -> bool {
             last.is_some_and(|last| last.term > term) || !at.those(is_replaced).is_empty()
         }
     }
+}
+
+/// `true` also before any leader has declared the commit.
+pub fn is_committed_in_fact(at: &Truth<'_>, index: LogIndex, term: Term) -> bool {
+    at.is_committed(index, term) || !is_doomed(at, index, term) && at.was_on_quorum(index, term)
 }
 
 fn is_at_old_leader(at: &Truth<'_>, attempts: &[(LogIndex, Term)]) -> bool {

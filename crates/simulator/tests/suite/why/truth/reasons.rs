@@ -159,9 +159,10 @@ claims_of!(Reason, REASONS, fn reason(at) {
         is_committed_write(at, &write, index, term),
     ],
     CommittedUnnoticed(write, index, term) => [
-        is_committed_write(at, &write, index, term),
+        at.is_operation(&write, |record| record.number == at.operation().number),
+        has_had_entry(at, index) && super::fates::is_committed_in_fact(at, index, term),
         super::fates::was_stored_in_own_term(at, index, term),
-        at.commit(index).is_some_and(|commit| commit.leader_term > term),
+        at.commit(index).is_none_or(|commit| commit.leader_term > term),
     ],
     CommittedIndirectly(write, index, term) => [is_committed_write(at, &write, index, term), !super::fates::was_stored_in_own_term(at, index, term)],
     LearnedByOwnEntry(leader, own, term, index) => [
@@ -169,9 +170,9 @@ claims_of!(Reason, REASONS, fn reason(at) {
         index < own && at.is_committed(own, term),
     ],
     NeverApplied(_, number) => [super::fates::attempts(at, number).iter().all(|&(index, term)| !at.is_committed(index, term))],
-    MayStillCommit(write, leader, index, term) => [is_undecided(at, &write, index, term), at.leads(leader, term), !at.is_outdated(leader)],
-    MayCommitIndirectly(write, index, term) => [is_undecided(at, &write, index, term), at.world.leader().is_none_or(|id| at.term(id) > term || at.is_outdated(id))],
-    CommittedWithoutResult(_, index, _, number) => [!is_ok(at, number), super::fates::attempts(at, number).iter().any(|&(own, term)| own == index && !super::fates::is_doomed(at, index, term))],
+    MayStillCommit(write, leader, index, term) => [is_undecided(at, &write, index, term), at.leads(leader, term), keeps_its_term(at, leader)],
+    MayCommitIndirectly(write, index, term) => [is_undecided(at, &write, index, term), at.world.leader().is_none_or(|id| at.term(id) > term || !keeps_its_term(at, id))],
+    CommittedWithoutResult(_, index, _, number) => [!is_ok(at, number), super::fates::attempts(at, number).iter().any(|&(own, term)| own == index && super::fates::is_committed_in_fact(at, index, term))],
     StuckAtOldLeader(leader, _, number) => [
         at.server(leader).is_leader(),
         at.is_outdated(leader) || at.world.leader() != Some(leader),
@@ -561,6 +562,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     ReplyToClient(_, time) => [at.all().iter().map(LegEnd::Node).chain([LegEnd::Proxy]).any(|from| travels(at, from, LegEnd::Client, time.0))],
     AtPaused(server) => [at.server(server).is_paused(), at.operation().asked_of == Some(server)],
     AtServer(server) => [at.wait_at(server).is_some()],
+    AttemptAtServer(server) => [at.wait_at(server).is_some(), at.operation().asked_of == Some(server)],
     AtEntry(server, index) => [at.wait_at(server) == Some(RequestWait::Commit { index })],
     MustCommit(index) => [at.wait() == Some(RequestWait::Commit { index })],
     Waits => [at.operation().outcome == Outcome::Pending],
@@ -1264,6 +1266,12 @@ fn was_lost(at: &Truth<'_>, time: Time, cause: LossCause) -> bool {
     happened_at(at, time, |happening| {
         *happening == Happening::Lost(at.message(), cause)
     })
+}
+
+/// `true` unless a leader has been replaced, or too many servers have gone on to later terms.
+fn keeps_its_term(at: &Truth<'_>, leader: NodeId) -> bool {
+    let others = at.all().iter().filter(|&id| at.term(id) <= at.term(leader));
+    !at.is_outdated(leader) && at.members(leader).is_quorum(others.collect())
 }
 
 fn is_committed_write(at: &Truth<'_>, write: &str, index: LogIndex, term: Term) -> bool {
