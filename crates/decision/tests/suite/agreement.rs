@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use flotilla_decision::{Decision, Decisions, Office, Operands, Ruling, VariableChange};
 use flotilla_raft::{AppendResult, Body, LogIndex, NodeId, RuleChange};
 use flotilla_simulator::sim::World;
+use flotilla_text::i18n::Lang;
 use test_support::{FOREVER, file, names, run_of};
 
 use crate::runs::{chaotic, each_decision};
@@ -137,11 +138,20 @@ fn assert_outcome(decision: &Decision, after: &World) {
     }
 }
 
-/// The mark at the sender stands on an entry that has the values of the message.
+/// The mark at the sender stands on an entry that has the values of the message. A mark knows whether it names an index.
 fn assert_mark(decision: &Decision, after: &World) {
     let Some((mark, message)) = decision.mark.as_ref().zip(decision.message()) else {
         return;
     };
+    let words = mark.say(Lang::English);
+    let mut after_entry = words.split("entry ").skip(1);
+    let has_number = after_entry.any(|rest| rest.starts_with(char::is_numeric));
+    assert_eq!(
+        mark.names_index(),
+        has_number || words.contains("Index"),
+        "{words}"
+    );
+
     let log = after.server(message.from).unwrap().log();
     let is_sender_marked = mark.spots.iter().any(|spot| spot.server == message.from);
     match decision.deciding().unwrap().operands {

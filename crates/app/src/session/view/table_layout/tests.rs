@@ -23,6 +23,7 @@ struct SampleLogs {
     rows: Vec<RowTerms>,
     commands: Vec<CommandWords>,
     named: Vec<u64>,
+    picked: Vec<u64>,
     opened: Option<u64>,
     keeps_commands: bool,
     store: BesideNeeds,
@@ -36,6 +37,7 @@ impl SampleLogs {
             rows: vec![RowTerms::Typed(1, vec![Term(1); count]); 5],
             commands: vec![CommandWords::of_text(command); count],
             named: Vec::new(),
+            picked: Vec::new(),
             opened: None,
             keeps_commands: false,
             store: STORE,
@@ -77,7 +79,7 @@ impl SampleLogs {
             widest_form: EntryForm::OneLine,
             columns: 1..=usize::MAX,
             opened: self.opened,
-            picked: Vec::new(),
+            picked: self.picked.clone(),
             named: &self.named,
             command_width: &|index, form| self.command_width(index, form),
             keeps_commands: self.keeps_commands,
@@ -184,6 +186,13 @@ fn tight_column_has_22_pixels_and_18_on_a_phone() {
 }
 
 #[test]
+fn tight_column_grows_with_the_digits_of_its_term() {
+    let mut logs = SampleLogs::equal("temperature=21", 5);
+    logs.rows = vec![RowTerms::Typed(1, vec![Term(1_234); 5]); 5];
+    assert!(logs.layout(PHONE).columns[0].width >= 40.0);
+}
+
+#[test]
 fn store_stays_beside_long_logs_except_on_a_phone() {
     let logs = SampleLogs::equal("stock=250", 30);
     let has_store = |size| logs.layout(size).beside_width.is_some();
@@ -204,12 +213,13 @@ fn entries_without_terms_fold_with_their_commands() {
 }
 
 #[test]
-fn named_and_opened_entries_and_the_conflict_fold_last() {
+fn named_picked_and_opened_entries_and_the_conflict_fold_last() {
     let mut logs = SampleLogs::equal("x=1", 103).with_conflict(53, 1);
     logs.named = vec![20];
+    logs.picked = vec![35];
     logs.opened = Some(80);
     let layout = logs.layout(LAPTOP);
-    for index in [20, 53, 78, 79, 80, 81, 82, 103] {
+    for index in [20, 35, 53, 78, 79, 80, 81, 82, 103] {
         assert!(shows(&layout, index), "{index}");
     }
 }
