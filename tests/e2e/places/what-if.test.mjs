@@ -55,6 +55,11 @@ walk("a needed rule leads to its comparison, which is announced and keeps the fo
 
 walk("a difference by chance is not red, but a lost write is", async (page) => {
   const red = page.locator(".compared-outcome .bad");
+  await stand(page, 500_000);
+  await fromHeader(page, words.whatIf);
+  await announced(page, /^Flotilla found no rule whose absence loses a saved write/);
+  await page.goBack();
+
   await askAbout(page, "by-chance", 1_553_000);
   await button(page, "With PreVote").press("Enter");
   await announced(page, /x=1 is saved\. This depends on timing\.$/);
@@ -98,7 +103,7 @@ walk("a phone shows both runs above each other, each with its result, on one scr
   await page.getByRole("heading", { name: /x=1 is saved and then lost/ }).waitFor();
   await page.evaluate(() => window.flotilla.seek(440_000));
   await step(page);
-  await eventually(async () => assert.deepEqual(await coveredWords(page), []));
+  for (const ring of [0, 1]) await eventually(async () => assert.deepEqual(await coveredWords(page, ring), []));
 }, { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
 walk("at 200 % zoom, the rings have room for names, and a challenge for its instructions", async (page) => {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
+import { isInSight } from "./layout.mjs";
 
 const TABS_MAX = 80;
 
@@ -404,6 +405,8 @@ export const reads = (part, pattern) => eventually(async () => assert.match(awai
 
 /** Waits until there are so many. */
 export const counts = (locator, count) => eventually(async () => assert.equal(await locator.count(), count));
+
+export const isSeen = (part) => eventually(async () => assert(await part.evaluate(isInSight), `${part} is out of sight`));
 
 export const goes = (locator) => locator.waitFor({ state: "detached" });
 

@@ -1,11 +1,12 @@
 // The words that a stage draws on its canvas.
 
-const firstStage = (page) => page.locator(".stage-sheet").first();
+/** A comparison has two stages. */
+const stageAt = (page, position) => page.locator(".stage-sheet").nth(position);
 
 /** Returns the texts that the stage writes in one frame. Each has its size in pixels, its box in the window, and whether an
  * edge cuts it. */
-export function writings(page) {
-  return firstStage(page).locator("> canvas").evaluate(async (canvas) => {
+export function writings(page, position = 0) {
+  return stageAt(page, position).locator("> canvas").evaluate(async (canvas) => {
     const [context, written] = [canvas.getContext("2d"), []];
     const stage = canvas.getBoundingClientRect();
     const inWindow = (x, y) => {
@@ -37,11 +38,11 @@ function isOnDisc({ left, top, right, bottom }, { x, y, width }) {
 }
 
 /** Lists the texts of the stage that lie on another text, or on a server that they do not name. */
-export async function coveredWords(page) {
-  const written = await writings(page);
+export async function coveredWords(page, position = 0) {
+  const written = await writings(page, position);
   if (written.length === 0) return ["the stage writes nothing"];
   const measure = (servers) => servers.map((server) => ({ name: `S${server.dataset.node}`, ...server.getBoundingClientRect().toJSON() }));
-  const discs = await firstStage(page).locator("[data-node]").evaluateAll(measure);
+  const discs = await stageAt(page, position).locator("[data-node]").evaluateAll(measure);
 
   return written.flatMap((one, index) => {
     const texts = written.slice(0, index).filter((other) => meet(one, other)).map(({ text }) => text);

@@ -4,14 +4,13 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
-import { isInSight, misfits } from "../support/layout.mjs";
+import { misfits } from "../support/layout.mjs";
 import { ROOT } from "../support/site.mjs";
-import { button, counts, fromHeader, fromMenu, goes, goTo, showView, stand, tab, words } from "../support/user.mjs";
+import { button, counts, fromHeader, fromMenu, goes, goTo, isSeen, node, showView, stand, tab, words } from "../support/user.mjs";
 
 const [HANDED_IN] = /#\S+/.exec(await readFile(`${ROOT}tests/data/homework/handed-in/chat.txt`, "utf8"));
 
 const visit = (page, address) => page.evaluate((address) => (location.hash = address), address);
-const isSeen = (part) => eventually(async () => assert(await part.evaluate(isInSight), `${part} is out of sight`));
 const closePanel = (page) => button(page, "Close the side panel").click();
 
 /** How each screen opens, the first tab of its side panel, and whether it has a form. */
@@ -33,6 +32,11 @@ const SCREENS = [
       await goTo(page, words.exam);
       await button(page, "Show how it is lost").click();
       await button(page, "Skip to the end").click();
+      // Nobody can act on a proof.
+      await node(page, "S1").click();
+      await page.getByRole("heading", { name: "Server S1" }).waitFor();
+      await counts(button(page, /^Crash/), 0);
+      await closePanel(page);
     },
     firstTab: words.story,
   },

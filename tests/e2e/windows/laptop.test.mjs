@@ -3,15 +3,12 @@
 import assert from "node:assert/strict";
 import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
-import { isInSight } from "../support/layout.mjs";
 import {
-  button, card, counts, everywhere, fromHeader, fromMenu, newLeader, newRun, node, openCard, reads, region,
-  requests, stand, state, stateOf, words,
+  button, card, counts, everywhere, fromHeader, fromMenu, isSeen, newLeader, newRun, node, openCard, reads, region, requests, stand,
+  state, stateOf, words,
 } from "../support/user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
-
-const isSeen = (part) => eventually(async () => assert(await part.evaluate(isInSight), `${part} is out of sight`));
 
 /** Lets simulated time pass at once. */
 async function pass(page, micros) {

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
-import { isInSight, misfits } from "../support/layout.mjs";
-import { button, counts, drawn, enter, fromMenu, node, pick, reads, region, requests, stand, state, words } from "../support/user.mjs";
+import { misfits } from "../support/layout.mjs";
+import {
+  button, counts, drawn, enter, fromMenu, isSeen, node, pick, reads, region, requests, stand, state, words,
+} from "../support/user.mjs";
 import { writings } from "../support/writings.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, reducedMotion: "reduce" };
 const SMALL = { width: 360, height: 640 };
-
-const isSeen = (part) => eventually(async () => assert(await part.evaluate(isInSight), `${part} is out of sight`));
 
 const needsNoScrolling = (part) =>
   eventually(async () => assert(await part.evaluate((one) => one.scrollHeight <= one.clientHeight), `${part} scrolls`));

@@ -3,14 +3,11 @@
 import assert from "node:assert/strict";
 import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
-import { isInSight } from "../support/layout.mjs";
 import {
-  button, choose, counts, fromMenu, fromMore, goes, pick, reads, region, showView, stand, state, step, tab, words, writeButton,
+  button, choose, counts, fromMenu, fromMore, goes, isSeen, pick, reads, region, showView, stand, state, step, tab, words, writeButton,
 } from "../support/user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
-
-const isSeen = (part) => eventually(async () => assert(await part.evaluate(isInSight), `${part} is out of sight`));
 
 const pass = async (page, millis) => stand(page, (await state(page)).simulated_us + 1_000 * millis);
 

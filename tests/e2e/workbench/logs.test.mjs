@@ -23,6 +23,10 @@ const WRITES = [
 const POWER_CUT = `title = "T"
 step = [{ timeout = "S1" }, { at = "500ms", put = { key = "x", value = "1" } }, { at = "700ms", crash = "all" }, { at = "710ms", restart = "all" }]`;
 
+const FIVE_WAIT = `title = "T"
+step = [{ timeout = "S1" }, { at = "500ms", isolate = "S1" },
+${[1, 2, 3, 4, 5].map((value) => `{ request = { put = "x", value = "${value}", beside = "S1" } }`).join(", ")}]`;
+
 const scenario = (name) => readFile(path.join(ROOT, `tests/data/${name}.toml`), "utf8");
 
 const pass = async (page, millis) => stand(page, (await state(page)).simulated_us + 1_000 * millis);
@@ -161,7 +165,7 @@ for (const locale of ["es", "zh"]) {
   }, { ...LAPTOP, locale });
 }
 
-walk("the latest writes are whole, and the stores one press away", async (page) => {
+walk("the latest write is whole, and the stores are one press away", async (page) => {
   const writes = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `stock=25${number}`);
   await stand(page, 410_000);
   await writeAll(page, ["name=Ada", ...writes]);
@@ -186,6 +190,10 @@ walk("the latest writes are whole, and the stores one press away", async (page) 
   await reads(page.locator(".logs"), /name\s+stock[^]*Ada\s+259\s*$/);
   await button(requests(page), /^9 more requests$/).click();
   await counts(page.locator(".request:not(.is-fold)"), 10);
+
+  await page.keyboard.press("Escape");
+  await stand(page, 600_000, FIVE_WAIT);
+  await button(requests(page), "3 more requests wait").waitFor();
 }, { ...LAPTOP, hasTouch: true });
 
 walk("a laptop shows ten entries, lists the requests, and says what no row shows", async (page) => {
@@ -216,10 +224,11 @@ walk("a laptop shows ten entries, lists the requests, and says what no row shows
   await page.setViewportSize({ width: 683, height: 325 });
   await stand(page, 800_000, POWER_CUT);
   await tab(page, words.logs).click();
-  await eventually(async () => {
+  for (let steps = 0; (await page.locator(".decision-line").count()) === 0; steps++) {
+    assert(steps < 10, "no step leads to a decision");
     await step(page);
-    await page.locator(".decision-line").waitFor({ timeout: 1_000 });
-  });
+    await drawn(page);
+  }
   await reads(page.locator(".commit-note"), /^x=1 is committed\.$/);
   assert(await page.locator(".commit-note").evaluate(isInSight));
 }, LAPTOP);

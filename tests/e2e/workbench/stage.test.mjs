@@ -335,6 +335,12 @@ walk("the timeline names a crash and a retry at their ticks", async (page) => {
       for (const { text, x } of names) assert(Math.abs(x - 3 - (width * times[text]) / axis) < 3, `${text} starts at ${x}`);
     });
   }
+
+  // The tense of a leader's name follows the playhead.
+  const isNamed = (pattern) => eventually(async () => assert.match(await page.evaluate(() => JSON.stringify(window.names)), pattern));
+  await isNamed(/S3 led/);
+  await seek(page, 500_000);
+  await isNamed(/S3 leads/);
 }, LAPTOP);
 
 walk("a win shows no count of copies", async (page) => {

@@ -108,7 +108,10 @@ walk("the logs fold 10,000 entries and keep their difference in sight", async (p
   await page.keyboard.press("Enter");
   await counts(entry(5_000), 3);
   await counts(entry(9_999), 0);
-  await button(logs, /^Unfold the entries 1–/).click();
+  const fold = button(logs, /^Unfold the entries 1–/);
+  const [, lastFolded] = /–(\d+)$/.exec(await fold.getAttribute("aria-label"));
+  await fold.click();
+  await counts(entry(lastFolded), 3);
   await counts(entry(5_000), 0);
   await counts(entry(7_001), 3);
   await logs.getByRole("textbox", { name: words.goToIndex }).fill("100");

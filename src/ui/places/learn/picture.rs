@@ -98,8 +98,9 @@ fn logs(
     let content = if card.is_challenge {
         challenge::logs_with_goal(bench)
     } else if card.picture.sketch.is_empty() {
-        // A caption names the marks itself.
-        let has_key = is_alone && !card.is_caption && !learn.hides(PicturePart::Key);
+        // A caption names the marks itself. The river of a new cut needs the line of the key.
+        let is_cutting = bench.arrangement.cut.is_some();
+        let has_key = is_alone && !card.is_caption && !is_cutting && !learn.hides(PicturePart::Key);
         bench.logs.explained_table(has_key, Html::default())
     } else {
         let has_indices = !learn.hides(PicturePart::Indices);

@@ -210,7 +210,7 @@ impl RibbonPicture {
     fn gaps(&self, pen: &Pen, leaders: &[LeaderSpan], end: f64) {
         let texts = || vec![RibbonTexts::new(self.lang).no_leader().to_owned()];
         let y = self.lane_height() / 2.0;
-        let write = |gap| write_in(pen, &gap, y, Font::Plain(TEXT), &pen.theme.muted, texts);
+        let write = |gap| write_in(pen, &gap, y, Font::Plain(TEXT), &pen.theme.ink, texts);
 
         let mut free = 0.0;
         for leader in leaders {
@@ -224,7 +224,7 @@ impl RibbonPicture {
     fn leader_texts(&self, leader: &LeaderSpan) -> Vec<String> {
         let texts = RibbonTexts::new(self.lang);
         let name = self.names.of(leader.server);
-        let sentence = if leader.until.or(leader.outdated).is_some() {
+        let sentence = if self.is_past(leader.outdated) || self.is_past(leader.until) {
             texts.led(&name)
         } else {
             texts.leads(&name)
@@ -245,11 +245,16 @@ impl RibbonPicture {
     fn old_leader_texts(&self, leader: &LeaderSpan) -> Vec<String> {
         let texts = RibbonTexts::new(self.lang);
         let name = self.names.of(leader.server);
-        match (leader.outdated, leader.until) {
-            (None, _) => self.leader_texts(leader),
-            (Some(_), None) => vec![texts.believes(&name), name],
-            (Some(_), Some(_)) => vec![texts.believed(&name), name],
+        match leader.outdated {
+            None => self.leader_texts(leader),
+            Some(_) if self.is_past(leader.until) => vec![texts.believed(&name), name],
+            Some(_) => vec![texts.believes(&name), name],
         }
+    }
+
+    /// The tense of a name follows the playhead.
+    fn is_past(&self, end: Option<Time>) -> bool {
+        end.is_some_and(|end| end <= self.now)
     }
 
     fn water(&self, pen: &Pen, branch: &Branch) {

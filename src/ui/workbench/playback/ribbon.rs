@@ -181,18 +181,13 @@ fn use_picture(context: &RunContext, ribbon: &Ribbon, axis: Time) {
             incidents.partition_point(|incident| incident.at <= now)
         })
     });
-    let told = (named_writes, past);
-    let inputs = (
-        theme,
-        told,
-        whole,
-        size,
-        lang,
-        session.run_id(),
-        content,
-        hidden,
-    );
-    use_effect_with(inputs, move |(theme, (named_writes, _), ..)| {
+    // The tense of a leader's name changes only when a server changes its role or its term.
+    let roles = Vec::from_iter(context.view.nodes.iter().map(|node| (node.role, node.term)));
+
+    let of_playhead = (named_writes, past, roles);
+    let of_run = (session.run_id(), content, hidden);
+    let inputs = (theme, of_playhead, of_run, whole, size, lang);
+    use_effect_with(inputs, move |(theme, (named_writes, ..), ..)| {
         if let (Some(canvas), Some((width, height)), Some((lane, _))) = (canvas, whole, size)
             && let Some(ctx) = canvas_context(&canvas, width, height)
         {

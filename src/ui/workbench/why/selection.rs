@@ -81,7 +81,7 @@ pub(crate) fn selection_actions(
     name: &str,
 ) -> Option<Html> {
     match selection {
-        _ if context.run.is_trace || context.shows_twins() => None,
+        _ if context.run.is_watched || context.shows_twins() => None,
         Selection::Node(id) => server_actions(context, id),
         Selection::Message(id) => message_actions(context, id, name),
         _ => None,

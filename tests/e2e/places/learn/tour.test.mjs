@@ -66,4 +66,9 @@ walk("a remote turns the captions, and a double click answers nothing", async (p
   await reads(onward(page), /^Show me$/);
   await page.keyboard.press("PageUp");
   await isAt(page, "the-leader");
+
+  // The line about this decision would name commitIndex, which the tour never explains.
+  await open(page, "committed");
+  await page.locator("p.commit-note", { hasText: "Only S1 knows it now" }).waitFor();
+  await counts(page.locator(".decision-line"), 0);
 });

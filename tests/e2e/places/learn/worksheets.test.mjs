@@ -5,8 +5,8 @@ import { eventually } from "../../support/eventually.mjs";
 import { otherVisitor, walk } from "../../support/harness.mjs";
 import { isInSight, misfits } from "../../support/layout.mjs";
 import {
-  becomes, button, card, counts, dropFiles, fromMenu, goTo, handIn, hasFocus, isMoment, link, loaded, moment, node, reads, requests,
-  stand, step, words,
+  becomes, button, card, counts, dropFiles, fromMenu, goTo, handIn, hasFocus, isMoment, isSeen, link, loaded, moment, node, reads,
+  requests, stand, step, words,
 } from "../../support/user.mjs";
 
 const ANSWER = "=S3 was <b>first</b>.\n它先超时。";
@@ -210,6 +210,7 @@ walk("a phone opens a worksheet from Learn, pins one step, and has the question 
   // A laptop at 200 % zoom, or a phone on its side.
   await page.setViewportSize({ width: 683, height: 325 });
   await eventually(async () => assert(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight)));
+  for (const server of await page.locator("[data-node]").all()) await isSeen(server);
   const address = page.url();
   await button(page, /^Why\?/).tap();
   await page.locator(".details-close").waitFor();

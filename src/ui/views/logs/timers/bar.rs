@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::field::TimerField;
 use super::handle::TimerHandle;
 use super::texts::TimersTexts;
-use super::{NUMBER, TrackScale, field_id, time_text};
+use super::{TrackScale, field_id, time_text};
 use crate::ui::widgets::hooks::{FrameRequest, focus_new, use_act, use_frames_while};
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::widgets::theme::term_style;
@@ -91,7 +91,7 @@ pub(super) fn TimerBar(props: &TimerBarProps) -> Html {
                     is_grabbed={props.grip.is_some()} has_draft={draft.is_some()} on_timer={&on_timer} />
             }
             if !(is_pale && props.awaits_draw) {
-                <span class={classes!("timer-words", (room < NUMBER).then_some("is-before"))}>{ number }{ note }</span>
+                <span class={classes!("timer-words", (!scale.has_room_for_number(left)).then_some("is-before"))}>{ number }{ note }</span>
             }
         </div>
     }

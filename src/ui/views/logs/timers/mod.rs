@@ -38,6 +38,8 @@ struct TrackScale {
     longest: Span,
     /// In pixels at scale 1.
     width: f64,
+    /// `true` if the column of the votes is empty, so that a number may reach into it.
+    is_end_free: bool,
 }
 
 impl TrackScale {
@@ -49,6 +51,10 @@ impl TrackScale {
     /// The width that a bar leaves after its end.
     fn room_after(self, left: Span) -> f64 {
         (1.0 - self.share(left)) * self.width
+    }
+
+    fn has_room_for_number(self, left: Span) -> bool {
+        self.is_end_free || self.room_after(left) >= NUMBER
     }
 
     /// A share below 0 counts as 0.
@@ -102,9 +108,14 @@ impl TimersContent {
 
     fn cells(&self, width: f64, texts: TimersTexts) -> BesideCells {
         let view = &self.view;
+        let has_votes = view
+            .rows
+            .iter()
+            .any(|row| self.vote(row.id, texts).is_some());
         let scale = TrackScale {
             longest: view.longest_bar,
             width: width - VOTES - MARGINS,
+            is_end_free: !has_votes && view.grip.is_none(),
         };
 
         // With PreVote, a timeout need not start an election.
