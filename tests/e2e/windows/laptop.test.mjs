@@ -1,7 +1,6 @@
 // The lab in the window that we design for first, and in small ones.
 
 import assert from "node:assert/strict";
-import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
 import {
   button, card, counts, everywhere, fromHeader, fromMenu, isSeen, newLeader, newRun, node, openCard, reads, region, requests, stand,
