@@ -519,6 +519,21 @@ fn violation_under_a_changed_rule_stays_in_the_headline() {
 }
 
 #[test]
+fn read_waits_at_a_leader_that_lacks_its_larger_commit_quorum() {
+    let session = opened(
+        "title = 'T'\nnodes = 3\nuntil = '60s'\nraft = { commit_quorum = 3 }\n\
+         step = [{ timeout = 'S1' }, { at = '500ms', crash = 'S3' }, { at = '1s', request = { get = 'x', beside = 'S1' } }]",
+    );
+    session.run_until(at_millis(2_500));
+    assert_tells(
+        &session,
+        "The read waits. S1 cannot commit: it can count on only 2 of 3 servers.",
+        "S1 could count on only 2 of 3 servers, and needed 3.",
+        Principle::READ,
+    );
+}
+
+#[test]
 fn retry_of_a_committed_write_has_a_filled_chip() {
     let narration = file_at("retry-without-a-no-op", 3_000).view().narration;
     let fates = Vec::from_iter(SentenceEntry::all(&narration).map(|entry| entry.fate));

@@ -5,8 +5,8 @@ use flotilla_text::i18n::catalogue;
 
 use super::{Narration, WhyQuestion, short_form};
 use crate::explain::facts::{
-    Holdup, MissingResult, NoWinnerCause, PresentFault, current_leader, is_stranded,
-    running_servers, team,
+    Holdup, MissingResult, NoWinnerCause, PresentFault, can_go_on, current_leader, is_followed,
+    is_stranded, running_servers, team,
 };
 use crate::explain::observed::Count;
 use crate::explain::observed::majority::log_end;
@@ -89,10 +89,13 @@ impl Situation {
         let policy = world.config().raft.policy;
         let copies = Count::of_copies(team, world.configuration_of(leader), policy);
         if copies.is_quorum() {
-            Self::of_working(leader, team, world)
-        } else {
-            NoWinnerCause::of(world).map(|_| Self::Stranded(leader.id(), Share(copies)))
+            return Self::of_working(leader, team, world);
         }
+
+        // If a commit needs more servers than an election, a leader can keep its office although it serves nothing.
+        let keeps_office = can_go_on(leader, world) && !is_followed(leader, world);
+        let lasts = keeps_office || NoWinnerCause::of(world).is_some();
+        lasts.then_some(Self::Stranded(leader.id(), Share(copies)))
     }
 
     /// The leader that can commit. Without one, the cluster needs somebody to act on it, or much luck.

@@ -102,9 +102,11 @@ impl WaitingRequest {
         let holdup = Holdup::of(request, run.world);
         let holdup = match situation {
             Situation::Unsettled(_) => None,
-            // A read that a leader has needs no commit, so it has a reason of its own.
+            // A read that a leader has needs no commit, so it has a reason of its own. That reason speaks of a majority.
             _ if situation.is_hopeless() => {
-                holdup.filter(|holdup| is_read && matches!(holdup, Holdup::LacksMajority(_)))
+                let has_own_reason =
+                    is_read && run.world.config().raft.policy.commits_by_majority();
+                holdup.filter(|holdup| has_own_reason && matches!(holdup, Holdup::LacksMajority(_)))
             }
             _ => Some(holdup?),
         };
