@@ -259,7 +259,9 @@ impl FoldedTable<'_> {
     fn opener(&self, fold: &RangeInclusive<u64>) -> Callback<MouseEvent> {
         let (first, last) = fold.clone().into_inner();
         let count = self.columns().len() as u64;
-        let reach = ((last - first) / 2).min(count / 4);
+        // A long fold opens at its very edge, so that paging skips no entry.
+        let is_short = last - first < count / 2;
+        let reach = if is_short { (last - first) / 2 } else { 0 };
         let middle = if self.opened.is_none_or(|opened| last < opened) {
             Some(last - reach)
         } else {
