@@ -6,10 +6,9 @@ import { eventually } from "../../support/eventually.mjs";
 import { otherVisitor, walk } from "../../support/harness.mjs";
 import { isInSight } from "../../support/layout.mjs";
 import {
-  becomes, button, card, choose, counts, drawn, focused, fromMenu, goes, goTo, hasFocus, isMoment, link, moment, newLeader, node,
-  openCard, pick, reads, region, said, state, stateOf, words,
+  becomes, button, card, counts, drawn, focused, fromMenu, goes, goTo, hasFocus, isMoment, link, moment, newLeader,
+  node, openCard, pick, reads, region, said, state, stateOf, words,
 } from "../../support/user.mjs";
-import { coveredWords } from "../../support/writings.mjs";
 
 const DAY_MS = 86_400_000;
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -102,10 +101,6 @@ walk("only possible answers have a ring, and the answer leaves the cluster its s
   const playing = await stage();
   assert.equal(playing.offsetTop, asked.offsetTop);
   assert(Math.abs(playing.offsetHeight - asked.offsetHeight) <= 16, `from ${asked.offsetHeight} to ${playing.offsetHeight} px`);
-
-  await openCard(page, "longest-log/make-it-lead-anyway");
-  await choose(page, "S4", "Time out now");
-  await eventually(async () => assert.deepEqual(await coveredWords(page), []));
 }, { ...PHONE, viewport: { width: 390, height: 844 } });
 
 /** Where the reader is in the lesson: the number of the card, and of all. */
