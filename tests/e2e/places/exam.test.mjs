@@ -86,7 +86,7 @@ walk("a pasted table is accounted for, corrected and repaired", async (page) => 
   await counts(repair.locator("tbody tr"), 3);
   await isUsable(page);
   await button(repair, words.showMe).click();
-  await reads(page.locator(".exam-proof"), /\(a\) wins term 4, elected by \(a\), \(b\) and \(c\).*\(a\) = S1/s);
+  await reads(page.locator(".exam-proof"), /\(a\) wins term 4, elected by \(a\) and \(b\)\. .*\(a\) = S1/s);
   await button(page, "Skip to the end").click();
   await eventually(async () => assert.deepEqual((await state(page)).nodes[1].log, [1, 1, 3]));
 }, LAPTOP);
