@@ -556,7 +556,7 @@ fn retry_is_remembered_after_many_later_requests() {
 }
 
 #[test]
-fn leader_whose_followers_have_left_its_term_cannot_commit_in_it() {
+fn outdated_leader_leaves_its_write_to_a_later_one() {
     let session = pressed(&["partition = [['S3'], ['S1', 'S2'], ['S4', 'S5']]", WRITE]);
     skip(&session, 1_000);
 

@@ -71,7 +71,7 @@ impl Holdup {
     }
 }
 
-/// A question carries it, but has no words for it.
+/// A question carries a holdup, but never says it.
 impl Placeholder for Holdup {
     fn in_lang(&self, _: Lang) -> impl Display {
         ""

@@ -102,7 +102,7 @@ impl WaitingRequest {
         let holdup = Holdup::of(request, run.world);
         let holdup = match situation {
             Situation::Unsettled(_) => None,
-            // A read that a leader has needs no commit, so it has a reason of its own. That reason speaks of a majority.
+            // A read needs no commit: it waits for a majority to confirm its leader. Under other quorums, that would be false.
             _ if situation.is_hopeless() => {
                 let has_own_reason =
                     is_read && run.world.config().raft.policy.commits_by_majority();
