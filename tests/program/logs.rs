@@ -211,7 +211,7 @@ fn possible_start_raises_no_alarm() {
 
 #[test]
 fn question_that_cannot_be_asked_fails_with_its_line() {
-    let text = include_str!("../released/files/own-question.toml").replace("25ms", "24ms");
+    let text = include_str!("../stored/files/own-question.toml").replace("25ms", "24ms");
     let (status, out, _) = flotilla(&["run", "-"], &format!("\n{text}"));
     assert_eq!(status, 1);
     assert!(

@@ -497,7 +497,7 @@ fn blames_no_correct_code_and_quotes_what_was_sent() {
 
 #[test]
 fn recording_without_removal_by_names_no_statement_that_only_appends() {
-    let old = include_str!("../released/files/recorded-truncation.txt");
+    let old = include_str!("../stored/files/recorded-truncation.txt");
     let sentence = |recording: &str| {
         let runs = checked_runs(recording);
         cause(&runs, "Truncates").sentences(Lang::English).remove(0)

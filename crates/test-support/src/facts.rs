@@ -1,4 +1,4 @@
-//! Compares JSON with the facts that a released version gave.
+//! Compares JSON with the facts that an earlier version gave.
 
 use serde_json::Value;
 

@@ -210,7 +210,7 @@ walk("a student gets the recorder, and opens a recording", async (page) => {
 });
 
 walk("a finding leaves the picture its room, and leads to a question about its rule", async (page) => {
-  const recording = await readFile(new URL("../../released/files/recorded-truncation.txt", import.meta.url), "utf8");
+  const recording = await readFile(new URL("../../stored/files/recorded-truncation.txt", import.meta.url), "utf8");
   await dropFiles(page, ["recording.txt", recording]);
   await reads(headline(page), /removed its entry 1, although/);
   assert((await page.locator(".deck").boundingBox()).height > LAPTOP.viewport.height / 2);

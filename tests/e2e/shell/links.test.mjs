@@ -11,7 +11,7 @@ import {
   reads, said, seek, stand, state, words,
 } from "../support/user.mjs";
 
-const VISITS = JSON.parse(await readFile(new URL("../../released/visits.json", import.meta.url), "utf8"));
+const VISITS = JSON.parse(await readFile(new URL("../../stored/visits.json", import.meta.url), "utf8"));
 /** The links of the first release, with what they showed. The native tests open those of all releases. */
 const LINKS = VISITS.slice(0, 5).map(({ address, shows }) => ({ fragment: address, shows: promised(shows.state) }));
 
@@ -83,7 +83,7 @@ walk("links and runs from earlier versions still open", async (page) => {
 
   // A lecture shows five short keys on a laptop.
   await page.setViewportSize({ width: 1366, height: 650 });
-  const lecture = await readFile(new URL("../../released/files/lecture-with-stores.toml", import.meta.url), "utf8");
+  const lecture = await readFile(new URL("../../stored/files/lecture-with-stores.toml", import.meta.url), "utf8");
   await dropFiles(page, ["lecture.toml", lecture]);
   await button(page, words.presentLecture).click();
   for (const value of ["Rome", "Po", "rice", "jazz", "golf"]) {

@@ -203,7 +203,7 @@ async function rules(page) {
 }
 
 async function yourRaft(page) {
-  await dropFiles(page, ["recording.txt", await readFile(path.join(ROOT, "tests/released/files/recorded-vote.txt"), "utf8")]);
+  await dropFiles(page, ["recording.txt", await readFile(path.join(ROOT, "tests/stored/files/recorded-vote.txt"), "utf8")]);
   await page.locator(".likely-cause").waitFor();
   await photograph(page, "your-raft");
 }
@@ -212,7 +212,7 @@ async function grading(page) {
   await goTo(page, words.teach);
   await link(page, "Start grading").click();
   const names = ["stop-commits.toml", "stop-commits-class.csv"];
-  const texts = await Promise.all(names.map((name) => readFile(path.join(ROOT, "tests/released/files", name), "utf8")));
+  const texts = await Promise.all(names.map((name) => readFile(path.join(ROOT, "tests/stored/files", name), "utf8")));
   await dropFiles(page, ...names.map((name, place) => [name, texts[place]]));
   await page.locator(".grades .graded").first().waitFor();
   await photograph(page, "grading");

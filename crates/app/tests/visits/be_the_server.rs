@@ -226,7 +226,7 @@ fn an_id_keeps_its_rule_and_its_answer() {
     });
     assert_eq!(
         String::from_iter(lines),
-        project_file("tests/released/questions.txt")
+        project_file("tests/stored/questions.txt")
     );
 }
 

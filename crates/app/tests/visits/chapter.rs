@@ -275,7 +275,7 @@ fn a_dropped_figure_plays_both_sides() {
 
 #[test]
 fn a_figure_with_a_mistake_plays_with_a_note_on_its_line() {
-    let text = project_file("tests/released/files/own-question.toml");
+    let text = project_file("tests/stored/files/own-question.toml");
     let step = "timeout = \"S2\" }";
     let expecting = |keys| format!("{step}, {{ at = \"40ms\", expect = {{ {keys} }} }}");
     for (old, new, line) in [
@@ -299,7 +299,7 @@ fn a_figure_with_a_mistake_plays_with_a_note_on_its_line() {
 
 #[test]
 fn a_caption_names_the_leader() {
-    let text = project_file("tests/released/files/own-figure.toml");
+    let text = project_file("tests/stored/files/own-figure.toml");
     let mut tab = Tab::new();
     tab.drop_file("figure.toml", &text.replace("of S2", "of {leader}"));
 

@@ -11,8 +11,8 @@ use flotilla_timeline::share::encode;
 
 use crate::browser::{Tab, node, own_steps};
 
-/// Levels of a released version, with the servers of their starts.
-const RELEASED: [(&str, &str); 3] = [
+/// Levels of an earlier version, with the servers of their starts.
+const EARLIER_LEVELS: [(&str, &str); 3] = [
     ("vote-without-log-check", "nodes = 3"),
     (
         "vote-log-length-only",
@@ -52,7 +52,7 @@ fn tab_with_attempt(level: &str, scenario: &str) -> (Tab, String) {
 
 #[test]
 fn attempt_at_a_changed_level_opens_in_the_lab() {
-    for (level, servers) in RELEASED {
+    for (level, servers) in EARLIER_LEVELS {
         let scenario = format!(
             r#"title = "Earlier"
             {servers}

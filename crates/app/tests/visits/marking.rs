@@ -395,9 +395,9 @@ fn backslash_escapes_no_quote_in_moodle() {
     );
 }
 
-/// Grades the released homework with these marks, once from the storage and once from a file.
+/// Grades the stored homework with these marks, once from the storage and once from a file.
 fn assert_marks_give(marks: &str, rows: [&str; 3]) {
-    let file = |name| project_file(&format!("tests/released/files/marked{name}"));
+    let file = |name| project_file(&format!("tests/stored/files/marked{name}"));
     for is_stored in [true, false] {
         let mut tab = Tab::open(&Rc::default(), "teach/grade");
         if is_stored {
@@ -418,7 +418,7 @@ fn assert_marks_give(marks: &str, rows: [&str; 3]) {
 }
 
 #[test]
-fn released_marks_give_the_same_grades() {
+fn stored_marks_give_the_same_grades() {
     assert_marks_give(
         "-marks.json",
         [",3,3,,", ",0.5,0.5,All logs were empty.,", ",,not marked,"],
@@ -436,8 +436,8 @@ fn released_marks_give_the_same_grades() {
 }
 
 #[test]
-fn released_points_and_scale_give_the_same_grades() {
-    let file = |name| project_file(&format!("tests/released/files/scaled{name}"));
+fn stored_points_and_scale_give_the_same_grades() {
+    let file = |name| project_file(&format!("tests/stored/files/scaled{name}"));
     for is_stored in [true, false] {
         let mut tab = Tab::open(&Rc::default(), "teach/grade");
         if is_stored {
@@ -458,8 +458,8 @@ fn released_points_and_scale_give_the_same_grades() {
 }
 
 #[test]
-fn released_choice_keeps_the_old_grade() {
-    let file = |name| project_file(&format!("tests/released/files/scaled{name}"));
+fn stored_choice_keeps_the_old_grade() {
+    let file = |name| project_file(&format!("tests/stored/files/scaled{name}"));
     let mut tab = Tab::open(&Rc::default(), "teach/grade");
     let key = "flotilla-marks/stop-a-small-cluster".to_owned();
     tab.browser()

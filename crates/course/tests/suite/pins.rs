@@ -49,7 +49,7 @@ fn each_anchor_and_each_slide_is_pinned() {
     }
 
     assert_pinned("data/published-chapters.txt", &anchors);
-    assert_pinned("released/slides.txt", &slides);
+    assert_pinned("stored/slides.txt", &slides);
 }
 
 /// Its anchors, and its slides with what they show.
@@ -103,7 +103,7 @@ fn each_address_keeps_its_roles_terms_and_logs() {
         format!("{name} {}", servers.join("; "))
     }));
 
-    let pins = assert_pinned("released/figures.txt", &states);
+    let pins = assert_pinned("stored/figures.txt", &states);
 
     for pin in pins.lines().filter(|line| !line.starts_with('#')) {
         assert!(

@@ -52,7 +52,7 @@ fn shuffled_lessons_keep_their_translations() {
 
 #[test]
 fn saved_file_of_a_merged_lesson_keeps_its_translations() {
-    let text = include_str!("../../../../tests/released/files/a-fourth-server.toml");
+    let text = include_str!("../../../../tests/stored/files/a-fourth-server.toml");
     let scenario = parse(text).expect("a lesson");
     let written = phrases(&scenario)
         .into_iter()

@@ -18,7 +18,7 @@ fn assert_read(texts: impl IntoIterator<Item = impl AsRef<str>>, logs: &str) {
 }
 
 /// Texts from the samples of the releases, with their logs.
-const RELEASED: [(&str, &str); 15] = [
+const ONCE_READ: [(&str, &str); 15] = [
     ("1 1 2 / 1 1 / 1 3", "S1: 1 1 2 / S2: 1 1 / S3: 1 3"),
     ("1 3 3 / 1 3 / 1 2", "S1: 1 3 3 / S2: 1 3 / S3: 1 2"),
     (
@@ -79,7 +79,7 @@ const SENTENCES: [&str; 7] = [
 
 #[test]
 fn released_text_keeps_its_logs_beside_any_sentence() {
-    for (text, logs) in RELEASED {
+    for (text, logs) in ONCE_READ {
         assert_read([text], logs);
         assert_read(
             SENTENCES.map(|sentence| format!("{text} / {sentence}")),

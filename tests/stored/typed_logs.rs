@@ -1,4 +1,4 @@
-//! Reads texts whose right logs are known. A released version has read those with `was_read`.
+//! Reads texts whose right logs are known. An earlier version has read those with `was_read`.
 
 use flotilla::exam::Logs;
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! Runs the released commands on the released files.
+//! Runs the commands of `commands.json` on the stored files.
 
 use std::process::Command;
 
@@ -9,7 +9,7 @@ use test_support::assert_facts;
 fn flotilla(arguments: &[&str]) -> (Option<i32>, Vec<Value>) {
     let output = Command::new(env!("CARGO_BIN_EXE_flotilla"))
         .args(arguments)
-        .current_dir("tests/released/files")
+        .current_dir("tests/stored/files")
         .output()
         .expect("the program starts");
     let text = String::from_utf8(output.stdout).expect("it prints text");
@@ -65,7 +65,7 @@ fn commands_print_the_same_facts() {
 fn only_an_impossible_step_names_the_list_of_corrections() {
     for (file, is_named) in [("impossible-retry", true), ("unmet-expectation", false)] {
         let output = Command::new(env!("CARGO_BIN_EXE_flotilla"))
-            .args(["run", &format!("tests/released/files/{file}.toml")])
+            .args(["run", &format!("tests/stored/files/{file}.toml")])
             .output()
             .expect("the program starts");
         let text = String::from_utf8(output.stdout).expect("it prints text");
@@ -77,9 +77,9 @@ fn only_an_impossible_step_names_the_list_of_corrections() {
 
 #[test]
 fn changes_keep_their_clause_and_verdict() {
-    let released: Vec<Value> = serde_json::from_str(include_str!("rules.json")).unwrap();
+    let stored: Vec<Value> = serde_json::from_str(include_str!("rules.json")).unwrap();
     let (_, changes) = flotilla(&["rules", "--json"]);
-    for facts in released {
+    for facts in stored {
         let name = &facts["name"];
         let change = changes.iter().find(|change| change["name"] == *name);
         assert_facts(change.unwrap_or(&Value::Null), &facts, &name.to_string());
@@ -97,7 +97,7 @@ fn stall_of_the_whole_cluster_is_a_warning() {
 #[test]
 fn story_tells_of_the_lost_write_after_the_heal() {
     let output = Command::new(env!("CARGO_BIN_EXE_flotilla"))
-        .args(["run", "--story", "tests/released/files/lost-write.toml"])
+        .args(["run", "--story", "tests/stored/files/lost-write.toml"])
         .output()
         .expect("the program starts");
     let text = String::from_utf8(output.stdout).expect("it prints text");

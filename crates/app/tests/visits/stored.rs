@@ -1,11 +1,15 @@
-//! Opens the links, addresses and stored values of released versions, from `tests/released/visits.json`.
+//! Opens the links, addresses and stored values of earlier versions, from `tests/stored/visits.json`.
 
+use std::fs;
 use std::rc::Rc;
 
+use flotilla_app::exam::ExamMsg;
 use flotilla_app::grading::GradingMsg;
+use flotilla_app::host::UserFile;
 use flotilla_app::in_effect::InEffect;
 use flotilla_app::learn::{CardMsg, CardStatus, ChallengeResult, Choice, LearnMsg, PathPart};
 use flotilla_app::note::Note;
+use flotilla_app::route::Route;
 use flotilla_app::rules::{RulesMsg, RulesUse};
 use flotilla_app::screen::Place;
 use flotilla_app::session::act::Act;
@@ -13,7 +17,8 @@ use flotilla_app::slides::{Slide, SlideMsg};
 use flotilla_app::storage::Preference;
 use flotilla_app::what_if::{ComparedSide, WhatIfMsg};
 use flotilla_app::{Msg, ScriptCall};
-use flotilla_course::{CHAPTERS, OutlineContent, ServerQuestion};
+use flotilla_course::{CHAPTERS, OutlineContent, ServerQuestion, all_lessons};
+use flotilla_exam::Kind;
 use flotilla_raft::{Payload, Term, Time};
 use flotilla_rules::RuleVerdict;
 use flotilla_simulator::scenario;
@@ -27,11 +32,12 @@ use test_support::assert_facts;
 
 use crate::browser::{Browser, Tab, project_file};
 use crate::homework::{hand_in, identify};
+use crate::marking::saved;
 use crate::timers::step;
 
 /// The visits that have this field.
 fn visits_with(field: &str) -> Vec<Value> {
-    let file = project_file("tests/released/visits.json");
+    let file = project_file("tests/stored/visits.json");
     let mut visits: Vec<Value> = serde_json::from_str(&file).unwrap();
     visits.retain(|visit| visit.get(field).is_some());
     assert!(!visits.is_empty());
@@ -53,7 +59,7 @@ fn open(visit: &Value) -> Tab {
 
     let mut tab = Tab::open(&Rc::new(browser), text(&visit["address"]));
     if let Some(name) = visit["file"].as_str() {
-        tab.drop_file(name, &project_file(&format!("tests/released/files/{name}")));
+        tab.drop_file(name, &project_file(&format!("tests/stored/files/{name}")));
     }
 
     // A comparison goes to its moment once it has its outcomes.
@@ -196,6 +202,17 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
             let items = Vec::from_iter(draft.items.iter().map(|item| item.id()));
             json!({ "title": draft.title, "items": items })
         }
+        "shelf" => {
+            let shelf = app.composer().shelf.iter();
+            shelf.map(|draft| draft.title.as_str()).collect()
+        }
+        "lecture" => json!(session.lecture_view().runs),
+        "typed" => json!(app.editor().typed()?.text),
+        "pinned_step" => json!(app.learn().homework.pinned_step),
+        "continuations" => all_lessons()
+            .filter_map(|lesson| app.learn().continuation(lesson))
+            .map(|card| Route::Card(card).to_string())
+            .collect(),
         _ => panic!("{key} is no kind of fact"),
     })
 }
@@ -329,7 +346,7 @@ fn presentations_keep_their_stops() {
 #[test]
 fn slides_keep_their_addresses() {
     let mut tab = Tab::new();
-    let file = project_file("tests/released/slides.txt");
+    let file = project_file("tests/stored/slides.txt");
     for line in file.lines().filter(|line| !line.starts_with('#')) {
         let (address, content) = line.split_once(' ').unwrap();
         let facts = match (address.split('/').nth(1).unwrap(), content) {
@@ -424,8 +441,46 @@ fn stored_work_can_be_handed_in() {
 }
 
 #[test]
+fn experiments_go_on_at_their_step() {
+    for visit in visits_with("in_experiment") {
+        let mut tab = open(&visit);
+        identify(&mut tab, Some(text(&visit["hands_in"]["student"])));
+        assert_shows(&tab, &visit["in_experiment"], &visit);
+    }
+}
+
+#[test]
+fn practice_keeps_its_levels() {
+    for visit in visits_with("levels") {
+        let mut tab = open(&visit);
+        for (name, level) in visit["levels"].as_object().unwrap() {
+            let kind = Kind::ALL.into_iter().find(|kind| kind.name() == name);
+            tab.send(Msg::Exam(ExamMsg::ChooseKind(kind)));
+
+            let id = tab.app.exam().attempt.as_ref().unwrap().exercise.id;
+            assert_eq!((Some(id.kind), &json!(id.level)), (kind, level));
+        }
+    }
+}
+
+#[test]
+fn stored_marks_count_for_their_class() {
+    for visit in visits_with("class") {
+        let mut tab = open(&visit);
+        for name in visit["class"].as_array().unwrap().iter().map(text) {
+            let path = format!("../../tests/stored/files/{name}");
+            let file = UserFile::of_bytes(name.to_owned(), fs::read(path).unwrap());
+            tab.send(Msg::OpenFiles(vec![file]));
+        }
+
+        let table = saved(&mut tab, None);
+        assert_facts(&table.lines().skip(1).collect(), &visit["table"], &table);
+    }
+}
+
+#[test]
 fn saved_progress_can_be_imported() {
-    let file = project_file("tests/released/files/progress.txt");
+    let file = project_file("tests/stored/files/progress.txt");
     let mut tab = Tab::new();
     tab.send(Msg::Learn(LearnMsg::ImportProgress(Some(file.clone()))));
     assert_eq!(tab.browser().storage.borrow()["flotilla-lessons"], file);
@@ -435,7 +490,7 @@ fn saved_progress_can_be_imported() {
 fn imported_progress_shows_the_same_as_stored_progress() {
     for visit in visits_with("progress_file") {
         let file = project_file(&format!(
-            "tests/released/files/{}",
+            "tests/stored/files/{}",
             text(&visit["progress_file"])
         ));
         let mut tab = open(&json!({ "address": "", "date": visit["date"] }));
@@ -450,7 +505,7 @@ fn dropped_figures_keep_their_slides() {
     for visit in visits_with("figure_file") {
         let name = text(&visit["figure_file"]);
         let mut tab = Tab::new();
-        tab.drop_file(name, &project_file(&format!("tests/released/files/{name}")));
+        tab.drop_file(name, &project_file(&format!("tests/stored/files/{name}")));
         for (index, slide) in visit["slides"].as_array().unwrap().iter().enumerate() {
             tab.send(Msg::Slide(SlideMsg::GoTo(index)));
             assert_shows(&tab, slide, &visit);
@@ -491,7 +546,7 @@ fn early_reply_violates_the_same_property_in_the_lab() {
 /// The file has one link for each language.
 #[test]
 fn work_on_a_worksheet_is_graded_without_its_file() {
-    let links = project_file("tests/released/files/partitions-4-handed-in.txt");
+    let links = project_file("tests/stored/files/partitions-4-handed-in.txt");
     assert_eq!(links.lines().count(), 4);
 
     for link in links.lines() {
