@@ -237,19 +237,89 @@
 //!
 //! # Stability
 //!
-//! Programs that use the documented items keep working in later versions. A documented enum gets no new variant, and a
-//! struct that you can write as a literal gets no new field. A type that may grow is marked `#[non_exhaustive]`.
-//!
-//! Some types have more variants or fields than in early versions. If a program from that time does not compile, add a `_`
-//! arm to its `match`, `..` to its struct pattern, or the missing field to its literal.
-//!
-//! The Cargo feature `unstable-languages` is outside this promise: with it, [`i18n::Lang`] grows with every new translation.
-
-mod released;
+//! These examples keep compiling in later versions, and so does a program that uses the same names, methods, fields and
+//! variants. The types have more of those, which may change. An enum may also get a variant, so end a `match` with a `_`
+//! arm. `CHANGELOG.md` in the repository has the steps of each upgrade.
 
 // Lets rustdoc check the links in the page's comments. The program's documentation would overwrite the library's.
 #[cfg(all(doc, target_arch = "wasm32"))]
 mod ui;
 
-pub use flotilla_lab::{batch, course, exam, explain, export, i18n, metrics, share};
-pub use released::*;
+/// Many runs of one scenario, each with another seed.
+pub mod batch {
+    /// Measures a scenario over many seeds.
+    pub mod experiment {
+        pub use flotilla_search::experiment::{Distribution, Experiment, Quantity, for_any_seed};
+    }
+
+    /// Searches for a run that violates a guarantee.
+    pub mod hunt {
+        pub use flotilla_search::hunt::{FoundViolation, Hunt, Shrinking};
+    }
+}
+
+/// What Raft guarantees.
+pub mod check {
+    pub use flotilla_simulator::check::{Guarantee, Property};
+}
+
+/// The grading of homework.
+pub mod course {
+    pub use flotilla_course::{Graded, grade_link};
+
+    /// Grades a whole class.
+    ///
+    /// [`check_assignment`](grading::check_assignment) comes first. An [`Inbox`](grading::Inbox) finds each student's
+    /// work in the files, and [`GradedSubmission::of`](grading::GradedSubmission::of) grades it. A [`Roll`](grading::Roll)
+    /// compares the students, and [`GradeExport`](grading::GradeExport) writes the results.
+    pub mod grading {
+        pub use flotilla_course::grading::{
+            GradeExport, GradedSubmission, Inbox, ListChoices, Points, Problem, Roll, Submission,
+            check_assignment,
+        };
+    }
+}
+
+/// Exam questions about logs.
+pub mod exam {
+    pub use flotilla_exam::{Answers, EntryId, Fate, Logs, Unreadable};
+}
+
+/// The languages of Flotilla's sentences.
+pub mod i18n {
+    pub use flotilla_text::i18n::Lang;
+}
+
+/// One Raft server, without clock, network or disk.
+pub mod raft {
+    pub use flotilla_raft::{
+        Configuration, Effect, Entry, Input, LogIndex, Message, Node, NodeId, NodeSet, Output,
+        Payload, Persistent, Policy, RequestId, Role, RuleChange, Settings, Span, Term, Time,
+        Write, WriteSeq,
+    };
+}
+
+/// Scenario files, and their runs.
+pub mod scenario {
+    pub use flotilla_simulator::scenario::{Error, Failure, Run, Scenario, Selector, Verb, parse};
+}
+
+/// Runs as links.
+pub mod share {
+    pub use flotilla_timeline::share::{ShareError, SharedRun, decode, encode};
+}
+
+/// The simulated cluster.
+pub mod sim {
+    pub use flotilla_simulator::sim::{Config, World};
+}
+
+/// Any moment of a run, and its branches.
+pub mod timeline {
+    pub use flotilla_timeline::{Branch, Timeline};
+}
+
+/// The logs of real clusters.
+pub mod trace {
+    pub use flotilla_trace::{CheckOutcome, CheckedRun, Finding, Trace, parse};
+}

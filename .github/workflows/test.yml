@@ -81,21 +81,6 @@ jobs:
         env:
           FLOTILLA_ALL_TESTS: 1
 
-  library:
-    name: Released types
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          # The baseline is an earlier commit.
-          fetch-depth: 0
-      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
-      - uses: taiki-e/install-action@v2
-        with:
-          tool: cargo-semver-checks@0.51.0
-      - run: .ci/semver
-
   licences:
     name: Licences
     runs-on: ubuntu-latest

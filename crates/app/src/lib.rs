@@ -4,8 +4,6 @@
 //! state and carries out the effects. The clock and the storage are passed in as a [`host::PageHost`], so a test can
 //! simulate whole visits.
 //!
-//! This crate is no part of the promised library: any of its items may change in any release.
-//!
 //! | module | job |
 //! | --- | --- |
 //! | `app` | hands each message to its place, and decides what concerns several places: navigation, opening and sharing |

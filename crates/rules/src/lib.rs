@@ -5,8 +5,6 @@
 //! for each step, and its twin with Raft's rules.
 //!
 //! This crate starts no threads and has no clock. A search awaits its caller after every run.
-//!
-//! It is no part of the promised library: any of its items may change in any release.
 
 mod address;
 mod answer;
