@@ -73,7 +73,7 @@ jobs:
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
       - if: matrix.target
         run: rustup target add "$OTHER_TARGET"
-      - run: cargo build --release --locked --package flotilla --features unstable-languages ${OTHER_TARGET:+--target "$OTHER_TARGET"}
+      - run: cargo build --release --locked --package flotilla ${OTHER_TARGET:+--target "$OTHER_TARGET"}
       - name: Pack the program
         run: |
           mkdir "$NAME" archive

@@ -9,8 +9,6 @@ use flotilla_locales::{Locale, Section};
 const LOCALES: &str = "../../locales";
 /// trunk updates this list before each build of the page, by `cargo xtask prepare`.
 const LANGUAGE_LIST: &str = "../../target/languages.txt";
-/// `Lang` is released with English and these languages, in this order.
-const RELEASED: [&str; 3] = ["es", "pt", "zh"];
 
 fn main() -> Result<(), Box<dyn Error>> {
     // The page fetches its translations, so only a change in the list of languages concerns it.
@@ -22,24 +20,16 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
 
     let locales = Locale::all(Path::new(LOCALES))?;
-    let code = languages(&locales, cfg!(feature = "unstable-languages"));
+    let code = languages(&locales);
     fs::write(Path::new(&env::var("OUT_DIR")?).join("languages.rs"), code)?;
     Ok(())
 }
 
-/// Unstable languages come last, so that the released variants keep their numbers.
-pub(crate) fn languages(locales: &[Locale], with_unstable: bool) -> String {
-    let (mut offered, unstable): (Vec<_>, Vec<_>) = locales
-        .iter()
-        .partition(|locale| RELEASED.contains(&locale.code.as_str()));
-    if with_unstable {
-        offered.extend(unstable);
-    }
-
+pub(crate) fn languages(locales: &[Locale]) -> String {
     let english_plurals: Vec<_> = (0..200).map(|count| u8::from(count != 1)).collect();
     let mut variants = vec!["English".to_owned()];
     let mut rows = language("en", "English", &english_plurals, Default::default());
-    for locale in offered {
+    for locale in locales {
         let compiled = Section::ALL.map(|section| locale.compile(section));
         rows += &language(&locale.code, locale.name(), &locale.plurals, compiled);
         variants.push(variant(&locale.code));
@@ -47,10 +37,7 @@ pub(crate) fn languages(locales: &[Locale], with_unstable: bool) -> String {
 
     let count = variants.len();
     format!(
-        "/// A language of the texts: English, Spanish, Portuguese or Simplified Chinese.
-        ///
-        /// The Cargo feature `unstable-languages` adds a variant for every other file in `locales`. Any release may add
-        /// such a file, so a `match` then needs a `_` arm.
+        "/// A language of the texts: English, or that of a file in `locales`, named by its code.
         #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
         pub enum Lang {{ #[default] {} }}
         impl Lang {{
@@ -72,12 +59,8 @@ fn language(code: &str, name: &str, plurals: &[u8], compiled: [String; 2]) -> St
     )
 }
 
-/// Two languages have released names. The others are named by their code, such as `Zh` and `PtBr`.
+/// `pt-br` gives `PtBr`.
 fn variant(code: &str) -> String {
     let capitalize = |part: &str| part[..1].to_uppercase() + &part[1..].to_lowercase();
-    match code {
-        "es" => "Spanish".to_owned(),
-        "pt" => "Portuguese".to_owned(),
-        _ => code.split('-').map(capitalize).collect(),
-    }
+    code.split('-').map(capitalize).collect()
 }

@@ -42,11 +42,11 @@ pub fn cargo_for_checks(subcommand: &str, cores: Cores) -> Result<Command> {
     Ok(cargo)
 }
 
-/// With the package, the profile and the features that index.html and Trunk.toml give to trunk.
+/// With the package and the profile that index.html gives to trunk.
 fn cargo(subcommand: &str, cores: Cores) -> Command {
     let mut cargo = with_own_flags(cores.cargo());
     cargo.args([subcommand, "--target", WASM, "--profile=page"]);
-    cargo.args(["--package=flotilla", "--features=unstable-languages"]);
+    cargo.arg("--package=flotilla");
     cargo
 }
 

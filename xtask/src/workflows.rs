@@ -1,4 +1,4 @@
-//! GitHub's workflows test and publish with the same Rust, and publish every language.
+//! GitHub's workflows test and publish with the same Rust.
 
 #[test]
 fn workflows_use_the_rust_version_of_the_workspace() {
@@ -18,16 +18,6 @@ fn workflows_use_the_rust_version_of_the_workspace() {
         assert!(workflow.contains(toolchain), "{path:?} lacks {toolchain}");
         assert_eq!(workflow.matches("RUSTUP_TOOLCHAIN:").count(), 1, "{path:?}");
     }
-}
-
-/// No other test would miss the feature while `locales` has only released languages.
-#[test]
-fn site_and_program_have_every_language() {
-    let trunk = include_str!("../../Trunk.toml");
-    assert!(trunk.contains("\nfeatures = [\"unstable-languages\"]"));
-
-    let release = include_str!("../../.github/workflows/release.yml");
-    assert!(release.contains("--package flotilla --features unstable-languages"));
 }
 
 /// Without a list, trunk watches the build's own folders, and can crash.

@@ -16,17 +16,14 @@ catalogue! {
 }
 
 #[test]
-fn fifth_file_is_a_variant_only_with_the_feature() {
+fn every_file_is_a_variant() {
     // The template keeps its date when it changes, so Cargo would not include it again.
     let template = std::fs::read_to_string("../../locales/flotilla.pot").unwrap();
-    let locales = ["de.po", "es.po", "pt.po", "zh.po"]
+    let locales = ["de.po", "es.po", "pt-BR.po"]
         .map(|file| Locale::parse(Path::new(file), &template).unwrap());
 
-    let by_default = build_script::languages(&locales, false);
-    assert!(by_default.contains("English, Spanish, Portuguese, Zh }"));
-
-    let with_feature = build_script::languages(&locales, true);
-    assert!(with_feature.contains("English, Spanish, Portuguese, Zh, De }"));
+    let code = build_script::languages(&locales);
+    assert!(code.contains("English, De, Es, PtBr }"), "{code}");
 }
 
 #[test]

@@ -208,7 +208,7 @@ fn open_card(tab: &Tab) -> &LessonState {
 #[test]
 fn learn_opens_a_worksheet_as_the_students_link_does() {
     for worksheet in ReadyWorksheet::ALL {
-        for lang in [Lang::English, Lang::Spanish] {
+        for lang in [Lang::English, Lang::Es] {
             let by_link = student_of(&mut with_worksheet(worksheet, lang));
             let mut tab = Tab::new();
             tab.send(Msg::Language(lang));

@@ -58,7 +58,7 @@ fn saved_file_of_a_merged_lesson_keeps_its_translations() {
         .into_iter()
         .filter(|phrase| !phrase.is_empty());
     for phrase in written {
-        assert_ne!(phrase.get(Lang::Portuguese), phrase.get(Lang::English));
+        assert_ne!(phrase.get(Lang::Pt), phrase.get(Lang::English));
     }
 }
 
