@@ -105,7 +105,7 @@ fn order() -> Result<String, Box<dyn Error>> {
     writeln!(
         code,
         "pub static TOUR: CourseLesson = {};",
-        lesson(&order.tour, &order.tour, "")?
+        lesson(&order.tour, "")?
     )?;
     for (name, id) in [
         ("CHALLENGES", &order.challenges),
@@ -113,14 +113,12 @@ fn order() -> Result<String, Box<dyn Error>> {
     ] {
         writeln!(
             code,
-            "#[doc(hidden)] pub static {name}: CourseLesson = {};",
-            lesson(id, id, "")?
+            "pub static {name}: CourseLesson = {};",
+            lesson(id, "")?
         )?;
     }
     code += "/// The lessons by chapter, in the order of the course.\n";
-    code += &chapters("COURSE", &order.chapter, &BTreeMap::new())?;
-    code += "/// [`COURSE`], in which each lesson also appears under the ids of those that it has replaced.\n";
-    code += &chapters("COURSE_WITH_REPLACED", &order.chapter, &order.replaced)?;
+    code += &chapters(&order.chapter)?;
 
     let begins_proof = |chapter: &ChapterEntry| chapter.lessons[0].id == order.proof;
     let proof = order.chapter.iter().position(begins_proof);
@@ -132,7 +130,7 @@ fn order() -> Result<String, Box<dyn Error>> {
     code += "/// The ids of the ten lessons, each with an estimate of its minutes.\n";
     writeln!(code, "pub static PATH: [(&str, u32); {count}] = {path:?};")?;
     let chosen = Vec::from_iter(order.path.iter().filter(|it| it.chosen).map(|it| &it.id));
-    code += "/// Those of the ten lessons that add something to the chapters.\n#[doc(hidden)]\n";
+    code += "/// Those of the ten lessons that add something to the chapters.\n";
     writeln!(code, "pub static CHOSEN_LESSONS: &[&str] = &{chosen:?};")?;
 
     for (set, ids) in &order.questions {
@@ -149,7 +147,7 @@ fn order() -> Result<String, Box<dyn Error>> {
 
     let replaced = Vec::from_iter(&order.replaced);
     writeln!(code, "static REPLACED: &[(&str, &str)] = &{replaced:?};")?;
-    code += "/// Each `lesson/card` that a lesson has gained since its release.\n#[doc(hidden)]\n";
+    code += "/// Each `lesson/card` that a lesson has gained since it was published.\n";
     writeln!(
         code,
         "pub static ADDED_CARDS: &[&str] = &{:?};",
@@ -158,29 +156,22 @@ fn order() -> Result<String, Box<dyn Error>> {
     Ok(code)
 }
 
-fn chapters(
-    name: &str,
-    chapters: &[ChapterEntry],
-    replaced: &BTreeMap<String, String>,
-) -> Result<String, Box<dyn Error>> {
-    let mut code = format!("pub static {name}: &[&[CourseLesson]] = &[\n");
+fn chapters(chapters: &[ChapterEntry]) -> Result<String, Box<dyn Error>> {
+    let mut code = "pub static COURSE: &[&[CourseLesson]] = &[\n".to_owned();
     for chapter in chapters {
         code += "&[\n";
         for Lesson { id, about } in &chapter.lessons {
-            writeln!(code, "{},", lesson(id, id, about)?)?;
-            for (old, _) in replaced.iter().filter(|&(_, new)| new == id) {
-                writeln!(code, "{},", lesson(old, id, "")?)?;
-            }
+            writeln!(code, "{},", lesson(id, about)?)?;
         }
         code += "],\n";
     }
     Ok(code + "];\n")
 }
 
-fn lesson(id: &str, file_name: &str, about: &str) -> Result<String, Box<dyn Error>> {
-    let text = read(&format!("lessons/{file_name}.toml"))?;
+fn lesson(id: &str, about: &str) -> Result<String, Box<dyn Error>> {
+    let text = read(&format!("lessons/{id}.toml"))?;
     let file: LessonFile =
-        toml::from_str(&text).map_err(|error| format!("lesson {file_name}: {error}"))?;
+        toml::from_str(&text).map_err(|error| format!("lesson {id}: {error}"))?;
     let cards = file.lesson.card.len();
     let asked = file.lesson.card.iter().filter(|card| card.counts());
     let asked = Vec::from_iter(asked.map(|card| &card.id));

@@ -57,9 +57,7 @@ pub use figures::{FIGURES, Figure, FigureMoment};
 pub use grade::{Answered, Graded, grade, grade_link};
 pub use lab_notes::{KeptMoment, LabNotes};
 #[doc(hidden)]
-pub use order::{
-    ADDED_CARDS, CHALLENGES, CHOSEN_LESSONS, COURSE_WITH_REPLACED, RULE_CHALLENGES, all_lessons,
-};
+pub use order::{ADDED_CARDS, CHALLENGES, CHOSEN_LESSONS, RULE_CHALLENGES, all_lessons};
 pub use order::{COURSE, CourseLesson, PATH, Part, TOUR, lesson_about, replacement};
 #[doc(hidden)]
 pub use outline::{FigurePart, Illustration, OutlineContent, OutlineItem};

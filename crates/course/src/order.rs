@@ -13,7 +13,7 @@ pub struct CourseLesson {
     pub hash: u32,
 }
 
-// Defines `TOUR`, `CHALLENGES`, `RULE_CHALLENGES`, `COURSE`, `COURSE_WITH_REPLACED`, `PROOF_CHAPTER`, `PATH`,
+// Defines `TOUR`, `CHALLENGES`, `RULE_CHALLENGES`, `COURSE`, `PROOF_CHAPTER`, `PATH`,
 // `CHOSEN_LESSONS`, `REPLACED` and `ADDED_CARDS`.
 include!(concat!(env!("OUT_DIR"), "/order.rs"));
 

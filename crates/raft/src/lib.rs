@@ -127,7 +127,6 @@ mod lease;
 mod log;
 mod membership;
 mod message;
-mod mutant;
 mod node;
 mod observed;
 mod persistent;
@@ -156,7 +155,6 @@ pub use effect::{
 pub use lease::ClockBound;
 pub use log::{Entry, Log, Payload};
 pub use message::{AppendResult, Body, InstallResult, Message, MessageKind, SnapshotChunk};
-pub use mutant::Mutant;
 pub use node::{Node, Role};
 pub use observed::{ObservedNode, ObservedRole};
 pub use persistent::Persistent;

@@ -175,11 +175,6 @@ impl Policy {
         self
     }
 
-    pub(super) const fn without(mut self, change: RuleChange) -> Self {
-        self.words[change as usize / 64] &= !(1 << (change as usize % 64));
-        self
-    }
-
     /// `true` if this change is in force.
     #[inline]
     pub const fn contains(self, change: RuleChange) -> bool {
@@ -223,7 +218,6 @@ impl Policy {
     }
 
     /// `false` if a commit needs all voters, or a set number of them.
-    #[doc(hidden)]
     pub const fn commits_by_majority(self) -> bool {
         self.commit_quorum() == 0 && !self.contains(RuleChange::CommitNeedsAll)
     }

@@ -2,6 +2,7 @@
 
 mod facts;
 mod keys;
+mod wrong_rules;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -14,6 +15,7 @@ use flotilla_simulator::scenario::{Advance, Run, Scenario, parse};
 use flotilla_simulator::sim::World;
 pub use keys::Keys;
 pub use test_seeds::{has_all_seeds, seeds};
+pub use wrong_rules::{broken_guarantee, wrong_rules};
 
 /// Beyond the end of any run.
 pub const FOREVER: Time = Time(u64::MAX);

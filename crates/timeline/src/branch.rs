@@ -429,12 +429,6 @@ impl Branch {
         self.goes_on
     }
 
-    #[deprecated(note = "renamed to `is_open_ended`")]
-    #[doc(hidden)]
-    pub const fn goes_on(&self) -> bool {
-        self.is_open_ended()
-    }
-
     /// The steps taken up to [`Branch::end`], in order.
     pub fn done(&self) -> &[TakenStep] {
         &self.done

@@ -71,12 +71,6 @@ impl DivergenceSearch {
         &self.parted
     }
 
-    #[deprecated(note = "renamed to `status`")]
-    #[doc(hidden)]
-    pub const fn parted(&self) -> &DivergenceStatus {
-        self.status()
-    }
-
     /// Swaps the two branches.
     pub fn swap_branches(&mut self) {
         self.branches.reverse();
@@ -85,12 +79,6 @@ impl DivergenceSearch {
             parting.next.reverse();
             parting.happened.reverse();
         }
-    }
-
-    #[deprecated(note = "renamed to `swap_branches`")]
-    #[doc(hidden)]
-    pub fn turn(&mut self) {
-        self.swap_branches();
     }
 
     /// Continues the search by at most `max_ticks` in each branch.

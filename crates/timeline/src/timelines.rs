@@ -114,12 +114,6 @@ impl Timeline {
         }
     }
 
-    #[deprecated(note = "renamed to `set_linked_ends`")]
-    #[doc(hidden)]
-    pub fn tell_ends(&mut self, ends: &[Moment]) {
-        self.set_linked_ends(ends);
-    }
-
     /// Replaces the default, [`Granularity::PAGE`].
     ///
     /// # Panics
@@ -131,12 +125,6 @@ impl Timeline {
             branch.set_granularity(granularity);
         }
         self
-    }
-
-    #[deprecated(note = "renamed to `with_granularity`")]
-    #[doc(hidden)]
-    pub fn keeping(self, granularity: Granularity) -> Self {
-        self.with_granularity(granularity)
     }
 
     /// Moves the playhead forward to `until`, by at most `max_ticks`. Calls `on_event` after each
@@ -304,12 +292,6 @@ impl Timeline {
         self.branches.push(fork);
         self.shown = self.branches.len() - 1;
     }
-
-    #[deprecated(note = "renamed to `act_observed`")]
-    #[doc(hidden)]
-    pub fn act_seen(&mut self, verb: Verb, on_event: &mut dyn FnMut(&Run)) -> Result<(), String> {
-        self.act_observed(verb, on_event)
-    }
 }
 
 impl Timeline {
@@ -428,12 +410,6 @@ impl Timeline {
     /// acts.
     pub fn update_script(&self, run: &mut Run) {
         self.branch().update_script(run);
-    }
-
-    #[deprecated(note = "renamed to `update_script`")]
-    #[doc(hidden)]
-    pub fn lead(&self, run: &mut Run) {
-        self.update_script(run);
     }
 
     /// The position of the playhead.

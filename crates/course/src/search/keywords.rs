@@ -1,8 +1,6 @@
 //! The words that people use for the subjects of the course.
-//!
-//! [`Keywords::rank`] belongs to the released library. The page ranks with `SearchIndex`.
 
-use flotilla_simulator::scenario::lesson::{Lesson, Phrase};
+use flotilla_simulator::scenario::lesson::Phrase;
 use flotilla_text::i18n::{Lang, is_wide};
 use flotilla_text::util::joined::joined;
 
@@ -10,11 +8,6 @@ use crate::guide::{entries, phrase, string};
 
 /// The signs between keywords, in all scripts.
 pub(super) const COMMAS: [char; 3] = [',', '，', '、'];
-
-/// The rank of a lesson whose words fit only if several keywords are taken together. Better matches rank lower.
-const SCATTERED_RANK: usize = 1_000;
-/// No lesson ranks higher.
-const LAST_RANK: usize = 1_000_000;
 
 /// The words of a search, without case, accents and punctuation.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -42,56 +35,6 @@ impl Query {
     pub fn is(&self, text: &str) -> bool {
         fold(text).replace(' ', "") == self.0.replace(' ', "")
     }
-
-    /// Ranks a list with commas by its best item that has all words. Early items and exact ones rank lowest.
-    fn rank_in(&self, list: &str) -> Option<usize> {
-        // An inexact match ranks between exact matches of the next two items.
-        let ranks = list.split(COMMAS).enumerate().filter_map(|(index, item)| {
-            if self.is(item) {
-                Some(2 * index)
-            } else {
-                self.is_in(item).then_some(2 * index + 3)
-            }
-        });
-        ranks.min()
-    }
-
-    /// Tries three matches, the best first: all words in one item, the words in several items, an item in the query.
-    fn rank_in_lists(&self, lists: &[&str]) -> Option<usize> {
-        if let Some(rank) = lists.iter().filter_map(|list| self.rank_in(list)).min() {
-            return Some(rank);
-        }
-        if self.is_in(&joined(lists, " ")) {
-            return Some(SCATTERED_RANK);
-        }
-        lists
-            .iter()
-            .filter_map(|list| self.rank_as_part(list))
-            .min()
-    }
-
-    /// Ranks a list by its items that stand in a longer query, as "split vote" does in "what is a split vote". Long
-    /// items and early ones rank lowest.
-    fn rank_as_part(&self, list: &str) -> Option<usize> {
-        let query = format!(" {} ", self.0);
-        let items = list.split(COMMAS).map(whole_words).enumerate();
-        items
-            .filter(|(_, item)| !item.is_empty() && query.contains(item))
-            .map(|(place, item)| LAST_RANK - 100 * item.trim().len() + place)
-            .min()
-    }
-}
-
-/// Folds the text, and adds a space at each end that is not Chinese. So a search for it finds no part of another word.
-fn whole_words(text: &str) -> String {
-    let words = fold(text);
-    let before = space_beside(words.chars().next());
-    let after = space_beside(words.chars().last());
-    format!("{before}{words}{after}")
-}
-
-fn space_beside(letter: Option<char>) -> &'static str {
-    if letter.is_none_or(is_wide) { "" } else { " " }
 }
 
 /// Nothing shows where the `words` end. So each of their letters must stand in the text with one of its neighbours.
@@ -189,21 +132,6 @@ impl Keywords {
         )
     }
 
-    /// The lesson's place among the results, lowest first; `None` if neither its title nor its keywords fit. English
-    /// keywords count in every language, because lectures use them.
-    pub fn rank(&self, lesson: &Lesson, query: &Query, lang: Lang) -> Option<usize> {
-        let lists = [
-            self.of_lesson(&lesson.id, lang),
-            self.of_lesson(&lesson.id, Lang::English),
-            lesson.title.get(lang),
-        ];
-        let queries = [query, &self.reworded(query, lang)];
-        queries
-            .into_iter()
-            .filter_map(|query| query.rank_in_lists(&lists))
-            .min()
-    }
-
     /// Each word that the lessons avoid, in `lang` and in English, with the word that they use instead.
     pub(super) fn synonyms(&self, lang: Lang) -> impl Iterator<Item = (&str, &str)> {
         self.synonyms.iter().flat_map(move |(words, here)| {
@@ -211,21 +139,6 @@ impl Keywords {
             let words = lists.flat_map(|lang| words.get(lang).split(COMMAS));
             words.map(move |word| (word, here.get(lang)))
         })
-    }
-
-    /// The query in the words of the lessons: "add a node" becomes "add a server".
-    fn reworded(&self, query: &Query, lang: Lang) -> Query {
-        let mut text = format!(" {} ", query.0);
-        let mut synonyms = Vec::from_iter(self.synonyms(lang));
-        // "Peer set" is replaced before "peer".
-        synonyms.sort_by_key(|(word, _)| usize::MAX - word.len());
-        for (word, here) in synonyms {
-            let word = whole_words(word);
-            if !word.is_empty() {
-                text = text.replace(&word, &format!(" {} ", fold(here)));
-            }
-        }
-        Query(joined(text.split_whitespace(), " "))
     }
 
     /// The word that the lessons use for the one that is searched.

@@ -188,12 +188,10 @@ fn query_has_a_limit() {
 }
 
 #[test]
-fn keywords_name_and_rank_their_lessons() {
-    let keywords = keywords();
-    for (id, words) in &keywords.lessons {
-        let lesson = lesson(id).lesson.clone().expect(id);
+fn keywords_belong_to_lessons() {
+    for (id, words) in &keywords().lessons {
+        assert!(lesson(id).lesson.is_some(), "{id}");
         let subject = words.get(Lang::English).split(',').next();
-        let query = subject.and_then(Query::new).expect(id);
-        assert_eq!(keywords.rank(&lesson, &query, Lang::English), Some(0));
+        assert!(subject.and_then(Query::new).is_some(), "{id}");
     }
 }

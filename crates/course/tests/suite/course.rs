@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use flotilla_course::{
-    COURSE, COURSE_WITH_REPLACED, CardMoment, LessonSeries, PATH, Part, Recaps, TOUR, all_lessons,
-    feedback, open, reached, replacement, solve,
+    COURSE, CardMoment, LessonSeries, PATH, Part, Recaps, all_lessons, feedback, open,
+    reached, replacement, solve,
 };
 use flotilla_raft::{LogIndex, Span};
 use flotilla_simulator::scenario::lesson::Task;
@@ -87,12 +87,6 @@ fn published_addresses_lead_to_a_card() {
     }
     for line in include_str!("../../../../tests/data/published-cards.txt").lines() {
         let (id, cards) = line.split_once(' ').expect("a lesson has cards");
-        let mut released = COURSE_WITH_REPLACED
-            .iter()
-            .copied()
-            .flatten()
-            .chain([&TOUR]);
-        assert!(released.any(|lesson| lesson.id == id), "{id}");
         let cards = cards.split(' ').map(|card| format!("{id}/{card}"));
         for address in cards.chain([id.to_owned()]) {
             let now = replacement(&address).unwrap_or(&address);

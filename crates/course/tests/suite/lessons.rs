@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use flotilla_course::{all_lessons, check, lesson_about, open, reseed};
-use flotilla_raft::{Mutant, Time};
+use flotilla_raft::{RuleChange, Time};
 use flotilla_simulator::check::Property;
 use flotilla_simulator::explain::words::describe;
 use flotilla_simulator::scenario::lesson::{Phrase, Task};
@@ -13,7 +13,7 @@ use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::{SharedRun, decode, encode};
 use flotilla_timeline::{JourneyProgress, Timeline};
-use test_support::{FOREVER, run, s, scenario, watch};
+use test_support::{FOREVER, run, s, scenario, watch, wrong_rules};
 
 fn folder() -> PathBuf {
     concat!(env!("CARGO_MANIFEST_DIR"), "/../../course/lessons").into()
@@ -99,7 +99,7 @@ fn lessons_are_correct_and_short() {
 
 #[test]
 fn every_wrong_rule_and_property_has_lesson() {
-    let rules = Mutant::every().map(Mutant::name);
+    let rules = wrong_rules().map(RuleChange::name);
     let topics = rules.chain(Property::ALL.iter().map(|property| property.name()));
     let without: Vec<_> = topics
         .filter(|topic| lesson_about(topic).is_none())

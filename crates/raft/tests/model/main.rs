@@ -12,7 +12,7 @@ mod server;
 use std::io::Write;
 use std::time::Instant;
 
-use flotilla_raft::{Mutant, Policy, RuleChange};
+use flotilla_raft::{Policy, RuleChange};
 use stateright::{Checker, Expectation, HasDiscoveries, Model};
 
 use crate::change::Change;
@@ -145,7 +145,10 @@ fn wrong_membership_rules_are_found() {
         network: Network::Narrow(1),
         ..ONE_ELECTION
     };
-    for mutant in [Mutant::SwitchConfigDirectly, Mutant::LeaveJointBeforeCommit] {
+    for mutant in [
+        RuleChange::SwitchConfigDirectly,
+        RuleChange::LeaveJointBeforeCommit,
+    ] {
         finds(mutant, bounds, "leader-completeness");
     }
 }
@@ -185,14 +188,18 @@ fn wrong_rules_are_found() {
     };
     for (mutant, bounds, property) in [
         (
-            Mutant::VoteWithoutLogCheck,
+            RuleChange::VoteWithoutLogCheck,
             two_terms,
             "leader-completeness",
         ),
-        (Mutant::CountStaleVotes, two_terms, "election-safety"),
-        (Mutant::ApplyBeforeCommit, two_terms, "state-machine-safety"),
-        (Mutant::ForgetVote, a_crash, "election-safety"),
-        (Mutant::ForgetTerm, a_crash, "election-safety"),
+        (RuleChange::CountStaleVotes, two_terms, "election-safety"),
+        (
+            RuleChange::ApplyBeforeCommit,
+            two_terms,
+            "state-machine-safety",
+        ),
+        (RuleChange::ForgetVote, a_crash, "election-safety"),
+        (RuleChange::ForgetTerm, a_crash, "election-safety"),
     ] {
         finds(mutant, bounds, property);
     }
@@ -207,11 +214,11 @@ fn ack_before_fsync_is_found() {
         disk: Disk::Slow,
         ..ONE_ELECTION
     };
-    finds(Mutant::AckBeforeFsync, bounds, "leader-completeness");
+    finds(RuleChange::AckBeforeFsync, bounds, "leader-completeness");
 }
 
-fn finds(mutant: Mutant, bounds: Bounds, property: &'static str) {
-    let policy = Policy::from_iter([mutant]);
+fn finds(mutant: RuleChange, bounds: Bounds, property: &'static str) {
+    let policy = Policy::of([mutant]);
     let checker = Cluster {
         bounds: Bounds { policy, ..bounds },
     };

@@ -5,10 +5,10 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use flotilla_raft::{Mutant, Policy};
+use flotilla_raft::{Policy, RuleChange};
 use flotilla_search::hunt::{FoundViolation, Hunt};
 use flotilla_simulator::scenario::{Run, parse};
-use test_support::seeds;
+use test_support::{seeds, wrong_rules};
 
 /// Number of schedules for the correct core. Longer hunts are started by hand.
 const SEEDS: u64 = 500;
@@ -58,16 +58,16 @@ fn hunt_finds_nothing_in_correct_core() {
     );
 }
 
-fn find(mutant: Mutant, seeds: RangeInclusive<u64>) -> FoundViolation {
+fn find(mutant: RuleChange, seeds: RangeInclusive<u64>) -> FoundViolation {
     let hunt = Hunt {
         nodes: None,
-        policy: Policy::from_iter([mutant]),
+        policy: Policy::of([mutant]),
     };
     let find = first(&hunt, seeds.clone());
     find.unwrap_or_else(|| panic!("{mutant} is not found in seeds {seeds:?}"))
 }
 
-fn is_found_and_shrunk(mutant: Mutant, seeds: RangeInclusive<u64>) {
+fn is_found_and_shrunk(mutant: RuleChange, seeds: RangeInclusive<u64>) {
     let find = find(mutant, seeds);
     let shrunk = find.shrunk(&mut |_| {});
     let text = shrunk.to_toml();
@@ -80,20 +80,21 @@ fn is_found_and_shrunk(mutant: Mutant, seeds: RangeInclusive<u64>) {
 }
 
 /// A hunt needs all its seeds, so the tests of every day try fewer rules.
-fn wrong_rules() -> impl Iterator<Item = Mutant> {
-    Mutant::every().take(seeds(Mutant::EVERY.len() as u64) as usize)
+fn hunted_rules() -> impl Iterator<Item = RuleChange> {
+    let count = seeds(wrong_rules().count() as u64);
+    wrong_rules().take(count as usize)
 }
 
 #[test]
 fn finds_and_shrinks_every_wrong_rule() {
-    for mutant in wrong_rules() {
+    for mutant in hunted_rules() {
         is_found_and_shrunk(mutant, 1..=SOON_SEEDS);
     }
 }
 
 #[test]
 fn finds_every_wrong_rule_from_later_seeds() {
-    for mutant in wrong_rules() {
+    for mutant in hunted_rules() {
         let find = find(mutant, SOON_SEEDS + 1..=SOON_SEEDS + LATE_SEEDS);
         println!("{mutant}: seed {}, {}", find.seed, find.falls);
     }

@@ -302,12 +302,6 @@ impl Metrics {
         }
     }
 
-    #[deprecated(note = "renamed to `increase`")]
-    #[doc(hidden)]
-    pub fn grown(&self, metric: Metric, from: u32, to: u32) -> u32 {
-        self.increase(metric, from, to)
-    }
-
     /// Tells if the value was 0 at the end of one of the cells `from..to`.
     pub fn was_zero(&self, metric: Metric, from: u32, to: u32) -> bool {
         let series = &self.series[metric.place()];

@@ -93,12 +93,6 @@ impl Bin {
         let before = previous.map_or(0, |previous| previous.value(metric));
         self.value(metric).saturating_sub(before)
     }
-
-    #[deprecated(note = "renamed to `increase`")]
-    #[doc(hidden)]
-    pub fn grown(&self, metric: Metric, previous: Option<&Self>) -> u32 {
-        self.increase(metric, previous)
-    }
 }
 
 /// Largest number of complete bins that are kept.

@@ -233,12 +233,6 @@ impl Tallies {
         self.standstill.total(now)
     }
 
-    #[deprecated(note = "renamed to `time_without_commits`")]
-    #[doc(hidden)]
-    pub fn stood_still(&self, now: Time) -> Span {
-        self.time_without_commits(now)
-    }
-
     /// For each entry that the last event committed, the time since the leader's append, if it is known.
     pub fn committed_after(&self) -> &[Span] {
         &self.commits.last_latencies

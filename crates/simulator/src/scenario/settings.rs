@@ -145,9 +145,6 @@ pub const ALL_SETTINGS: &[Setting] = &[
     }),
 ];
 
-/// The first of [`ALL_SETTINGS`], for programs that rely on this type. Add new settings after these.
-pub const SETTINGS: [Setting; 27] = *ALL_SETTINGS.first_chunk().expect("there are more");
-
 const fn file(table: &'static str, key: &'static str, kind: SettingKind) -> Setting {
     Setting {
         table,

@@ -49,12 +49,6 @@ impl Flight {
         self.dies
     }
 
-    #[deprecated(note = "renamed to `lost_at`")]
-    #[doc(hidden)]
-    pub const fn dies(&self) -> Option<Time> {
-        self.lost_at()
-    }
-
     /// Returns the event in which the message was sent.
     pub const fn cause(&self) -> EventId {
         self.cause

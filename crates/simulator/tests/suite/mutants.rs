@@ -1,20 +1,20 @@
 //! The checks catch every mutant, a deliberately wrong rule of the core. Each has a scenario that
 //! violates its property with every seed, and a twin with the correct rule that violates none.
 
-use flotilla_raft::{LogIndex, Mutant, Policy};
-use flotilla_simulator::check::{Guarantee, Property, broken_guarantee};
+use flotilla_raft::{LogIndex, Policy, RuleChange};
+use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Fact, Run, Scenario, Verb, first_violation_time};
-use test_support::{at_millis, file, names, run_of, s};
+use test_support::{at_millis, broken_guarantee, file, names, run_of, s, wrong_rules};
 
 /// Every scenario must hold with these seeds as well as its own.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=8;
 
-fn wrong_file(mutant: Mutant) -> String {
+fn wrong_file(mutant: RuleChange) -> String {
     format!("wrong-rules/{mutant}")
 }
 
-fn twin_file(mutant: Mutant) -> String {
+fn twin_file(mutant: RuleChange) -> String {
     format!("wrong-rules/{mutant}_twin")
 }
 
@@ -38,7 +38,7 @@ fn runs(name: &str) -> impl Iterator<Item = Run> {
 
 #[test]
 fn every_wrong_rule_has_scenario_and_twin() {
-    let expected = Mutant::every().flat_map(|mutant| [wrong_file(mutant), twin_file(mutant)]);
+    let expected = wrong_rules().flat_map(|mutant| [wrong_file(mutant), twin_file(mutant)]);
     assert_eq!(names("wrong-rules"), expected.collect());
 }
 
@@ -48,7 +48,7 @@ fn linearizable(run: &Run) -> Option<bool> {
 
 #[test]
 fn wrong_rule_violates_property_with_every_seed() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         for run in runs(&wrong_file(mutant)) {
             let fell = match broken_guarantee(mutant) {
                 Guarantee::Property(property) => run
@@ -66,7 +66,7 @@ fn wrong_rule_violates_property_with_every_seed() {
 
 #[test]
 fn correct_rule_is_safe_with_every_seed() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         for run in runs(&twin_file(mutant)) {
             let title = &run.scenario().title;
             assert!(run.monitor().is_safe(), "{title}");
@@ -81,7 +81,7 @@ fn correct_rule_is_safe_with_every_seed() {
 
 #[test]
 fn finds_time_of_first_violation() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let wrong = file(&wrong_file(mutant));
         let fall = first_violation_time(&wrong).expect("something falls");
         assert!(fall <= wrong.until, "{mutant}");
@@ -95,7 +95,7 @@ fn finds_time_of_first_violation() {
 
 #[test]
 fn last_expectation_names_the_violation() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let last_facts = |name: &str| {
             let scenario = file(name);
             let last = scenario.steps.last().map(|step| step.verb.clone());
@@ -118,9 +118,9 @@ fn last_expectation_names_the_violation() {
 
 #[test]
 fn twin_differs_only_in_rule() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let (wrong, twin) = (file(&wrong_file(mutant)), file(&twin_file(mutant)));
-        assert_eq!(wrong.config.raft.policy, Policy::from_iter([mutant]));
+        assert_eq!(wrong.config.raft.policy, Policy::of([mutant]));
         assert!(twin.config.raft.policy.is_correct(), "{mutant}");
         let mut mended = wrong.config.clone();
         mended.raft.policy = Policy::CORRECT;
@@ -148,25 +148,25 @@ fn explains_waiting_caused_by_wrong_rule() {
     };
     for (mutant, millis, subject, sentence) in [
         (
-            Mutant::VoteOnlyForNewerLog,
+            RuleChange::VoteOnlyForNewerLog,
             550,
             vote,
             "S3 would refuse its vote if S2 asked now. S3 demands a log that is more up to date than its own, but both logs end with entry 3 from term 2 (§5.4.1).",
         ),
         (
-            Mutant::CommitNeedsAll,
+            RuleChange::CommitNeedsAll,
             700,
             entry(2),
             "This entry is uncommitted. The leader, S1, knows that the entry is stored on 2 of 3 servers, but needs 3 (§5.3). S3 is down.",
         ),
         (
-            Mutant::CommitStopsAtPriorTerm,
+            RuleChange::CommitStopsAtPriorTerm,
             400,
             entry(3),
             "This entry is committed, but no server knows that yet (§5.4.2). The leader, S1, knows that the entry is stored on 3 of 3 servers. But S1 stops at entry 1, which is from the earlier term 1, and checks no later entry (§5.4.2).",
         ),
         (
-            Mutant::LearnerRefusesVote,
+            RuleChange::LearnerRefusesVote,
             550,
             Subject::Vote {
                 candidate: s(1),
@@ -188,7 +188,7 @@ fn explains_waiting_caused_by_wrong_rule() {
 #[test]
 fn documentation_names_violated_properties() {
     let document = include_str!("../../../../docs/rules-reference.md");
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let row = format!("| `{}` |", broken_guarantee(mutant));
         let row = document.lines().find(|line| line.starts_with(&row));
         let row = row.unwrap_or_else(|| panic!("no row of {mutant}"));

@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
-use flotilla_raft::{Mutant, Policy, Time};
+use flotilla_raft::{Policy, Time};
 use flotilla_simulator::scenario::{Advance, Run, Scenario, parse};
+use test_support::wrong_rules;
 
 /// `FLOTILLA_HUNT` overrides this for a longer search.
 const RUNS: u64 = 400;
@@ -89,9 +90,9 @@ fn chaos(number: usize) -> Scenario {
 
 /// One or two wrong rules. Successive numbers go through all pairs.
 fn policy(number: usize) -> Policy {
-    let all = Mutant::EVERY;
+    let all = Vec::from_iter(wrong_rules());
     let (one, turn) = (number % all.len(), number / all.len());
-    Policy::from_iter([all[one], all[(one + turn) % all.len()]])
+    Policy::of([all[one], all[(one + turn) % all.len()]])
 }
 
 #[test]

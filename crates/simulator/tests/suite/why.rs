@@ -15,7 +15,7 @@ mod truth;
 use std::collections::BTreeSet;
 
 use flotilla_raft::{
-    Configuration, CountedIn, LogIndex, MessageKind, Mutant, NodeId, NodeSet, Rule, Span, Term,
+    Configuration, CountedIn, LogIndex, MessageKind, NodeId, NodeSet, Rule, RuleChange, Span, Term,
     VoteRefusal,
 };
 use flotilla_simulator::explain::why::{
@@ -265,7 +265,7 @@ fn names_active_wrong_rule() {
     let why = run.why(Subject::Node(s(1))).expect("it is there");
     assert!(why.wrong.is_correct(), "no election rests on it");
     let why = run.why(entry(s(1), 2)).expect("it is there");
-    assert!(why.wrong.has(Mutant::CommitPriorTerm));
+    assert!(why.wrong.contains(RuleChange::CommitPriorTerm));
 }
 
 #[test]
@@ -1084,7 +1084,7 @@ fn read_rule_is_named_only_for_reads() {
     run.run_to_end();
     let is_wrong = |number| {
         let why = run.why(Subject::Operation(number)).expect("it was asked");
-        why.wrong.has(Mutant::ReadWithoutQuorum)
+        why.wrong.contains(RuleChange::ReadWithoutQuorum)
     };
     assert_eq!([1, 2].map(is_wrong), [false, true]);
     let mut run = steps(
@@ -1093,7 +1093,10 @@ fn read_rule_is_named_only_for_reads() {
     );
     run.run_to_end();
     let why = run.why(Subject::Operation(1)).expect("it was asked");
-    assert!(why.wrong.has(Mutant::NoClientDedup), "it is of writes");
+    assert!(
+        why.wrong.contains(RuleChange::NoClientDedup),
+        "it is of writes"
+    );
 }
 
 #[test]

@@ -8,4 +8,3 @@ pub mod error;
 pub mod invariant;
 pub mod joined;
 mod named_enum;
-pub mod sorted;

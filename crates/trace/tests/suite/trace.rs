@@ -6,14 +6,17 @@ use std::fs;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use flotilla_raft::{Configuration, HardState, LogIndex, Mutant, NodeId, ObservedRole, Term, Time};
-use flotilla_simulator::check::{Guarantee, Property, broken_guarantee};
+use flotilla_raft::{
+    Configuration, HardState, LogIndex, NodeId, ObservedRole, RuleChange, Term, Time,
+};
+use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::export::{Exporter, Format};
 use flotilla_simulator::scenario::{Advance, Run, Scenario, Selector, Verb};
 use flotilla_simulator::sim::{Action, Server, Stream, World};
 use flotilla_timeline::{JourneyProgress, PlayOutcome, Timeline};
 use flotilla_trace::{self as trace, Recorder, Trace};
 use serde_json::{Map, Value};
+use test_support::{broken_guarantee, wrong_rules};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data");
 
@@ -134,8 +137,8 @@ fn correct_recorded_run_replays_without_violation() {
 
 /// `true` if a trace cannot show the violation: it has no client operations, no `matchIndex` and no
 /// future.
-fn is_unseen(mutant: Mutant) -> bool {
-    let believed = [Mutant::NoClientDedup, Mutant::MatchCanRegress];
+fn is_unseen(mutant: RuleChange) -> bool {
+    let believed = [RuleChange::NoClientDedup, RuleChange::MatchCanRegress];
     let unseen = [
         Guarantee::Linearizability,
         Guarantee::Property(Property::Liveness),
@@ -146,7 +149,7 @@ fn is_unseen(mutant: Mutant) -> bool {
 #[test]
 fn trace_shows_violation_of_wrong_rule() {
     let mut fallen = BTreeSet::new();
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let scenario = test_support::file(&format!("wrong-rules/{mutant}"));
         for seed in [scenario.seed, 2] {
             let (text, run, _) = recorded(&scenario, seed, |_| ());
@@ -157,7 +160,7 @@ fn trace_shows_violation_of_wrong_rule() {
                 let mut expected = violated(&run);
                 // A trace does not mark the entries that are configurations.
                 let untold: &[Property] = match mutant {
-                    Mutant::LeaveJointBeforeCommit => &[
+                    RuleChange::LeaveJointBeforeCommit => &[
                         Property::Liveness,
                         Property::OneConfigurationChange,
                         Property::CommitStability,
@@ -188,7 +191,7 @@ fn trace_shows_violation_of_wrong_rule() {
 
 #[test]
 fn trace_of_correct_rule_has_no_violation() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let scenario = test_support::file(&format!("wrong-rules/{mutant}_twin"));
         let (text, ..) = recorded(&scenario, scenario.seed, |_| ());
         for text in [&text, &as_etcd_writes_it(&text)] {
@@ -317,7 +320,7 @@ fn skips_commit_stability_without_messages() {
 
 #[test]
 fn log_ends_alone_reveal_two_leaders() {
-    for mutant in [Mutant::CountDuplicateVotes, Mutant::ForgetVote] {
+    for mutant in [RuleChange::CountDuplicateVotes, RuleChange::ForgetVote] {
         let scenario = test_support::file(&format!("wrong-rules/{mutant}"));
         let (text, ..) = recorded(&scenario, scenario.seed, |_| ());
         let played = played(&as_etcd_writes_it(&text));

@@ -1,6 +1,6 @@
 //! These tests drive a bare `World`. With a `Run`, the program of the unit tests would compile all explanations again.
 
-use flotilla_raft::{MembershipChange, Mutant, Policy};
+use flotilla_raft::{MembershipChange, Policy, RuleChange};
 
 use super::*;
 use crate::sim::{Config, Heal, NetworkChange, NodeChange, SpanRange};
@@ -118,7 +118,7 @@ fn every_reachable_member_needs_the_write() {
 
 #[test]
 fn majority_must_progress_alone() {
-    let needs_all = Policy::from_iter([Mutant::CommitNeedsAll]);
+    let needs_all = Policy::of([RuleChange::CommitNeedsAll]);
     let cases: [&[&[Action]]; _] = [
         &[&[crash(1), crash(2)]],
         &[&[Action::Pause(s(1))]],

@@ -743,12 +743,6 @@ impl Witness {
         self.nodes.get(node.index())?.turn
     }
 
-    #[deprecated(note = "renamed to `last_role_change`")]
-    #[doc(hidden)]
-    pub fn turn(&self, node: NodeId) -> Option<(Time, RoleChange)> {
-        self.last_role_change(node)
-    }
-
     pub fn campaign(&self, node: NodeId) -> Option<&Campaign> {
         self.nodes.get(node.index())?.campaign.as_ref()
     }
@@ -902,22 +896,10 @@ impl Witness {
         })
     }
 
-    #[deprecated(note = "renamed to `entries_of`")]
-    #[doc(hidden)]
-    pub fn taken_of(&self, number: u64) -> impl Iterator<Item = Option<OperationEntry>> {
-        self.entries_of(number)
-    }
-
     pub fn operation_history(&self, number: u64) -> OperationHistory {
         let past = (number as usize).checked_sub(1);
         let past = past.and_then(|place| self.operations.get(place));
         past.copied().unwrap_or_default()
-    }
-
-    #[deprecated(note = "renamed to `operation_history`")]
-    #[doc(hidden)]
-    pub fn operation_past(&self, number: u64) -> OperationHistory {
-        self.operation_history(number)
     }
 }
 

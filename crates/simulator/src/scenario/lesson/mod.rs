@@ -279,12 +279,6 @@ impl Task {
         }
     }
 
-    #[deprecated(note = "renamed to `allowed_verbs`")]
-    #[doc(hidden)]
-    pub fn may(&self) -> AllowedVerbs {
-        self.allowed_verbs()
-    }
-
     /// `true` for a question, a task or a step. Only these count as progress.
     pub const fn asks(&self) -> bool {
         !matches!(self, Self::Look(_) | Self::Puzzle(_))

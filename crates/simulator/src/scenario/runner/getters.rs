@@ -154,12 +154,6 @@ impl Run {
         self.goes_on
     }
 
-    #[deprecated(note = "renamed to `is_open_ended`")]
-    #[doc(hidden)]
-    pub const fn goes_on(&self) -> bool {
-        self.is_open_ended()
-    }
-
     /// The number of times that [`Run::advance`] did something. Together with the time, it identifies a moment of a run
     /// with this scenario and seed.
     pub const fn ticks(&self) -> u64 {

@@ -48,12 +48,6 @@ impl Run {
         self.goal.as_ref().map_or(&[], |goal| &goal.alternatives)
     }
 
-    #[deprecated(note = "renamed to `watch_goal`")]
-    #[doc(hidden)]
-    pub fn aim(&mut self, from: Time, expectation: &Expectation) {
-        self.watch_goal(from, expectation);
-    }
-
     /// The time at which the goal was reached.
     pub fn reached_goal(&self) -> Option<Time> {
         self.goal.as_ref()?.reached

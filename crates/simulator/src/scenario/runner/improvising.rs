@@ -54,16 +54,6 @@ impl Run {
         Ok(())
     }
 
-    #[deprecated(note = "renamed to `improvise_observed`")]
-    #[doc(hidden)]
-    pub fn improvise_seen(
-        &mut self,
-        verb: Verb,
-        seen: &mut dyn FnMut(&Self),
-    ) -> Result<(), String> {
-        self.improvise_observed(verb, seen)
-    }
-
     /// Finishes the step before, and checks that this one is possible.
     fn prepare(&mut self, verb: &Verb, seen: &mut dyn FnMut(&Self)) -> Result<(), Obstacle> {
         self.world

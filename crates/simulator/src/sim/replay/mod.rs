@@ -97,12 +97,6 @@ impl World {
         replay.is_some_and(|replay| replay.recording.disputed.contains(&property))
     }
 
-    #[deprecated(note = "renamed to `coverage`")]
-    #[doc(hidden)]
-    pub fn sight(&self) -> Option<Coverage> {
-        self.coverage()
-    }
-
     /// The observation of the last event, or the first one at the start. `None` if the world is simulated.
     pub fn observation(&self) -> Option<&Observation> {
         let replay = self.replay.as_ref()?;
@@ -147,12 +141,6 @@ impl World {
             Some(_) => Err(Obstacle::Recorded.into()),
             None => Ok(()),
         }
-    }
-
-    #[deprecated(note = "renamed to `check_simulated`")]
-    #[doc(hidden)]
-    pub fn must_go_by_itself(&self) -> Result<(), ActionError> {
-        self.check_simulated()
     }
 
     pub(super) fn next_observation(&self) -> Option<Time> {

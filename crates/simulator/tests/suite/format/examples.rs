@@ -1,8 +1,8 @@
 //! Every example in the documentation of the format, with the scenario that it means.
 
 use flotilla_raft::{
-    ClockBound, Configuration, LogIndex, MessageKind, Mutant, NodeId, NodeSet, Policy, Span, Term,
-    Time,
+    ClockBound, Configuration, LogIndex, MessageKind, NodeId, NodeSet, Policy, RuleChange, Span,
+    Term, Time,
 };
 
 use super::right;
@@ -102,7 +102,7 @@ fn accepts_every_table_key() {
             append_once: true,
             no_op: false,
             fast_backup: false,
-            policy: Policy::from_iter([Mutant::ForgetVote, Mutant::ForgetTerm]),
+            policy: Policy::of([RuleChange::ForgetVote, RuleChange::ForgetTerm]),
         },
         disk: DiskConfig {
             sync: SpanRange::from_millis(1, 2),

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use flotilla_raft::{Mutant, Policy, RuleChange};
+use flotilla_raft::{Policy, RuleChange};
 use flotilla_simulator::scenario::{Advance, Run, Scenario};
-use test_support::{FOREVER, file, run_of, s, scenario};
+use test_support::{FOREVER, file, run_of, s, scenario, wrong_rules};
 
 use super::entry;
 
@@ -29,16 +29,13 @@ step = [
     );
     let mut right = with_policy(&script, Policy::CORRECT);
     right.run_to_end();
-    let is_blamed_in_vain = |&mutant: &Mutant| {
-        let mut run = with_policy(&script, Policy::from_iter([mutant]));
+    let is_blamed_in_vain = |&mutant: &RuleChange| {
+        let mut run = with_policy(&script, Policy::of([mutant]));
         run.run_to_end();
         run.world().digest() == right.world().digest()
-            && run.why(entry(s(1), 2)).unwrap().wrong.has(mutant)
+            && run.why(entry(s(1), 2)).unwrap().wrong.contains(mutant)
     };
-    assert_eq!(
-        Vec::from_iter(Mutant::every().filter(is_blamed_in_vain)),
-        []
-    );
+    assert_eq!(Vec::from_iter(wrong_rules().filter(is_blamed_in_vain)), []);
 
     // The first has acted, but only on elections. The second has had no occasion.
     let others = [RuleChange::TermRisesByTwo, RuleChange::NeverBackUp];
@@ -49,13 +46,13 @@ step = [
 
 #[test]
 fn rule_is_suspected_once_it_changes_run() {
-    for mutant in Mutant::every() {
+    for mutant in wrong_rules() {
         let script = file(&format!("wrong-rules/{mutant}"));
         let (mut wrong, mut right) = (
-            with_policy(&script, Policy::from_iter([mutant])),
+            with_policy(&script, Policy::of([mutant])),
             with_policy(&script, Policy::CORRECT),
         );
-        while !wrong.witness().wrong_rules().has(mutant) {
+        while !wrong.witness().wrong_rules().contains(mutant) {
             assert_eq!(wrong.world().digest(), right.world().digest(), "{mutant}");
             assert_ne!(wrong.advance(FOREVER), Advance::Idle, "{mutant}");
             right.advance(FOREVER);

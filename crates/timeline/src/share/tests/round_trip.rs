@@ -1,6 +1,6 @@
 //! Any run opens as it was shared, and a changed link does not open.
 
-use flotilla_raft::{Mutant, Policy};
+use flotilla_raft::{Policy, RuleChange};
 use flotilla_search::hunt::Hunt;
 use flotilla_simulator::scenario::{Run, Step, Verb};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
@@ -27,7 +27,7 @@ fn any_scenario() -> impl Strategy<Value = Scenario> {
     (0..1_000_000_u64, any::<bool>(), "[^\\p{C}]{0,20}", texts).prop_map(
         |(seed, wrong, title, texts)| {
             let policy = if wrong {
-                Policy::from_iter([Mutant::ForgetVote])
+                Policy::of([RuleChange::ForgetVote])
             } else {
                 Policy::CORRECT
             };
