@@ -10,7 +10,6 @@ use super::{CardMoment, FigureMoment};
 const CONTEXT: &str = "answers";
 
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct AnswerTopic {
     pub id: String,
     pub title: Phrase,
@@ -18,7 +17,6 @@ pub struct AnswerTopic {
 }
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct ShortAnswer {
     pub id: String,
     pub question: Phrase,
@@ -37,7 +35,6 @@ pub struct ShortAnswer {
 
 /// The card whose run shows an answer, and the moment of its picture.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub struct AnswerRun {
     pub lesson: String,
     pub card: String,

@@ -17,7 +17,6 @@ use super::puzzle::check_puzzle;
 use super::{open, play_what_if, reached, reseed, settle, solve, students_copy};
 
 /// The seeds with which students will get the lesson.
-#[doc(hidden)]
 pub fn seeds_to_check(scenario: &Scenario, lesson: &Lesson) -> RangeInclusive<u64> {
     if is_assignment(scenario, lesson) {
         scenario.seed..=scenario.seed

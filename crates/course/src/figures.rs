@@ -8,11 +8,9 @@ use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::{Presentation, SharedRun, Stop};
 use flotilla_timeline::{BranchId, Moment};
 
-#[doc(hidden)]
 pub static FIGURES: &[Figure] = include!(concat!(env!("OUT_DIR"), "/figures.rs"));
 
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct Figure {
     pub id: &'static str,
     /// The name of the chapter that shows it.
@@ -96,7 +94,6 @@ impl Figure {
 
 /// A moment of a figure that has a lasting address.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[doc(hidden)]
 pub struct FigureMoment {
     pub figure: &'static Figure,
     name: &'static str,

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use flotilla_raft::Time;
 use flotilla_timeline::share::{self, ShareError, SharedRun};
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Default, Debug)]
 pub struct LabNotes {
     /// The answer in the student's own words.
@@ -14,7 +13,6 @@ pub struct LabNotes {
 }
 
 /// A moment with the whole run that leads to it, so it stays true whatever the student does next.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeptMoment {
     run: Arc<SharedRun>,

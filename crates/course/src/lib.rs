@@ -17,14 +17,12 @@
 
 mod answers;
 mod attack;
-#[doc(hidden)]
 pub mod challenge;
 mod check;
 mod condition;
 mod departure;
 pub mod draft;
 mod figures;
-#[doc(hidden)]
 pub mod glossary;
 mod grade;
 pub mod grading;
@@ -44,36 +42,27 @@ mod shuffle;
 mod similarity;
 mod students_copy;
 
-#[doc(hidden)]
 pub use answers::{AnswerRun, AnswerTopic, ShortAnswer};
 pub use attack::{AttackOutcome, PlayedAttack, ProofPremise, attack_wording, play_attack};
-#[doc(hidden)]
 pub use check::seeds_to_check;
 pub use check::{check, right_answers};
 pub use condition::{condition_text, fact_text};
 pub use departure::Departure;
-#[doc(hidden)]
 pub use figures::{FIGURES, Figure, FigureMoment};
 pub use grade::{Answered, Graded, grade, grade_link};
 pub use lab_notes::{KeptMoment, LabNotes};
-#[doc(hidden)]
 pub use order::{ADDED_CARDS, CHALLENGES, CHOSEN_LESSONS, RULE_CHALLENGES, all_lessons};
 pub use order::{COURSE, CourseLesson, PATH, Part, TOUR, lesson_about, replacement};
-#[doc(hidden)]
 pub use outline::{FigurePart, Illustration, OutlineContent, OutlineItem};
 pub use play::{
     OpenCard, SettledQuestion, achieved, feedback, open, play_what_if, reached, settle, solve,
 };
 pub use puzzle::{RivalLog, TwoGroups};
-#[doc(hidden)]
 pub use question_sets::{QUESTION_SETS, QuestionSet, ServerQuestion};
 pub use recap::{CardMoment, RecapPoint, Recaps};
 pub use search::{Keywords, Query};
-#[doc(hidden)]
 pub use search::{SearchHit, SearchIndex};
-#[doc(hidden)]
 pub use sections::{CHAPTERS, ChapterSection, CourseChapter};
-#[doc(hidden)]
 pub use series::LessonSeries;
 pub use shuffle::reseed;
 pub use similarity::{Similarity, similarity};

@@ -18,7 +18,6 @@ pub struct CourseLesson {
 include!(concat!(env!("OUT_DIR"), "/order.rs"));
 
 /// The tour, the lessons of the chapters, and the challenges.
-#[doc(hidden)]
 pub fn all_lessons() -> impl Iterator<Item = &'static CourseLesson> {
     [&TOUR]
         .into_iter()

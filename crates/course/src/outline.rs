@@ -1,19 +1,16 @@
 //! Picks from the Markdown of a chapter what a class sees: its texts, questions, diagrams and figures, each under its heading.
 
-#[doc(hidden)]
 pub use flotilla_chapter::FigurePart;
 use flotilla_chapter::{Block, Chapter, PictureLine, SUMMARY};
 use flotilla_simulator::scenario::lesson::Phrase;
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct OutlineItem {
     pub heading: Phrase,
     pub content: OutlineContent,
 }
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub enum OutlineContent {
     /// The bold words of a line stand between `**`.
     Text {
@@ -35,7 +32,6 @@ pub enum OutlineContent {
 
 /// A picture that stands still.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub enum Illustration {
     Diagram {
         file: String,

@@ -109,7 +109,6 @@ impl Recaps {
         self.points_of(LessonSeries::Part(part), missed)
     }
 
-    #[doc(hidden)]
     pub fn points_of(
         &self,
         series: LessonSeries,

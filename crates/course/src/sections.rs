@@ -3,7 +3,6 @@
 use flotilla_text::i18n::{Text, text};
 
 #[derive(PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub struct CourseChapter {
     /// Its text is `course/NAME.md`.
     pub name: &'static str,
@@ -24,7 +23,6 @@ impl CourseChapter {
 }
 
 #[derive(PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub struct ChapterSection {
     pub anchor: &'static str,
     pub heading: Text,
@@ -34,5 +32,4 @@ pub struct ChapterSection {
     pub lessons: &'static [&'static str],
 }
 
-#[doc(hidden)]
 pub static CHAPTERS: &[CourseChapter] = include!(concat!(env!("OUT_DIR"), "/chapters.rs"));

@@ -5,7 +5,6 @@ use crate::sections::{CHAPTERS, ChapterSection};
 
 /// Lessons that share a recap.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum LessonSeries {
     /// The ten lessons, the proof, or a topic of [`COURSE`]. Only the address of its recap leads to a topic.
     Part(Part),

@@ -19,7 +19,6 @@ pub use flotilla_logs::{
     Impossibility, Logs, LogsProblem, LostElection, MAX_ENTRIES, MAX_SERVERS, Possibility, Reading,
     ReadingChoice, ReadingNote, RefusedVote, TermHistory, Unreadable, fates, read_log, witness,
 };
-#[doc(hidden)]
 pub use flotilla_logs::{OfferedReading, QualifiedReading, ReadingError, ReadingPremise};
 use flotilla_raft::NodeSet;
 pub use flotilla_simulator::scenario::StartFlaw;
@@ -79,7 +78,6 @@ impl Answers {
     }
 
     /// The verdict on whether the logs can occur, with the remarks that it may contradict.
-    #[doc(hidden)]
     pub fn say_possibility(&self, premise: Option<&ReadingPremise>, lang: Lang) -> String {
         let mut sentences = vec![self.possibility.say(lang)];
         if self.possibility.verdict() == Some(true) {

@@ -16,7 +16,6 @@ pub struct Election {
 }
 
 impl Election {
-    #[doc(hidden)]
     pub fn of(logs: &Logs, candidate: NodeId) -> Self {
         let asked = if logs.down.contains(candidate) {
             NodeSet::EMPTY

@@ -33,7 +33,6 @@ pub use read::{
     ChoiceLabel, Correction, LogsProblem, MAX_ENTRIES, MAX_SERVERS, Reading, ReadingChoice,
     ReadingNote, Unreadable, read_log,
 };
-#[doc(hidden)]
 pub use {
     fates::groups as fate_groups,
     impossibility::contradiction,

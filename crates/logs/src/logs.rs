@@ -29,7 +29,6 @@ pub fn shared_len(one: &[Term], other: &[Term]) -> usize {
 /// The log of each server, as the terms of its entries.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Logs {
-    #[doc(hidden)]
     pub all: Vec<Vec<Term>>,
     /// The number of entries that all logs share before the given ones. They have term 1, which fits any continuation.
     pub(super) beginning: usize,
@@ -217,17 +216,14 @@ impl Logs {
     }
 
     /// The servers that would vote for the candidate, itself included, if all were up.
-    #[doc(hidden)]
     pub fn voters(&self, candidate: NodeId) -> NodeSet {
         self.servers_with(&|log| rank(log) <= self.rank(candidate))
     }
 
-    #[doc(hidden)]
     pub fn can_win(&self, candidate: NodeId) -> bool {
         self.voters(candidate).len() >= self.majority()
     }
 
-    #[doc(hidden)]
     pub fn electable(&self) -> NodeSet {
         let servers = self.servers().iter();
         servers.filter(|&id| self.can_win(id)).collect()

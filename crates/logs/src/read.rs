@@ -91,7 +91,6 @@ impl Reading {
     }
 
     /// Like [`Self::of`], but a reading has its premise, and an error has its advice.
-    #[doc(hidden)]
     pub fn with_doubts(text: &str) -> Result<QualifiedReading, ReadingError> {
         if text.len() > MAX_TEXT_BYTES {
             return Err(Unreadable::from(LogsProblem::TooLong).into());
@@ -183,7 +182,6 @@ fn read_lines(lines: Vec<PlainLine>, text: &str) -> Result<QualifiedReading, Rea
 }
 
 /// Extends [`Reading`], whose fields are released.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct QualifiedReading {
     pub logs: Logs,

@@ -183,7 +183,6 @@ impl<C: Clone> Node<C> {
     }
 
     /// The start and the length of this leader's latest lease, by its own clock. It may have expired.
-    #[doc(hidden)]
     pub fn latest_lease(&self) -> Option<(Time, Span)> {
         let lease = &self.as_leader()?.lease;
         if lease.given_away {
@@ -221,7 +220,6 @@ impl<C: Clone> Node<C> {
     }
 
     /// The start and the length of this node's latest promise, by its own clock. It may have expired.
-    #[doc(hidden)]
     pub fn latest_promise(&self) -> Option<(Time, Span)> {
         self.state.settings.lease?;
         match self.state.promise {

@@ -396,7 +396,6 @@ impl<C: Clone> Node<C> {
     }
 
     /// The changes that a leader has accepted, and holds only in its memory.
-    #[doc(hidden)]
     pub fn waiting_changes(&self) -> impl Iterator<Item = MembershipChange> {
         self.as_leader()
             .into_iter()

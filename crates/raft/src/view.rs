@@ -43,7 +43,6 @@ impl<C: Clone> Node<C> {
     }
 
     /// The messages that wait for the disk, the oldest first.
-    #[doc(hidden)]
     pub fn held(&self) -> impl ExactSizeIterator<Item = &Message<C>> {
         self.state.durability.held()
     }

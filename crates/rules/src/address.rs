@@ -7,7 +7,6 @@ use flotilla_text::util::joined::joined;
 use crate::quorums::QuorumSizes;
 
 /// The rules of a cluster with so many servers.
-#[doc(hidden)]
 pub fn rules_address(policy: Policy, nodes: usize) -> String {
     let changes = policy.changes().map(|change| change.name().to_owned());
     let quorums = QuorumSizes::of(policy, nodes)
@@ -17,7 +16,6 @@ pub fn rules_address(policy: Policy, nodes: usize) -> String {
 
 /// The parts of an address. They need not go together.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct NamedRules {
     pub changes: Vec<RuleChange>,
     pub quorums: Option<QuorumSizes>,

@@ -36,7 +36,6 @@ impl Demonstration {
         Self::beside(changed, Story::of(&replay_to_harm(&twin).0))
     }
 
-    #[doc(hidden)]
     pub fn beside(changed: Story, twin: Story) -> Self {
         let fork = Fork::of(&changed, &twin);
         Self {

@@ -142,7 +142,6 @@ impl Judgement {
 
 impl RuleSet {
     /// The [headline](Judgement::headline) of the judgement on these rules, with the condition under which it holds.
-    #[doc(hidden)]
     pub fn headline(&self, judgement: &Judgement, lang: Lang) -> String {
         let needs_fixed_members = self
             .policy()

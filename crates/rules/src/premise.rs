@@ -11,7 +11,6 @@ use crate::rule_set::RuleSet;
 
 /// An assumption of an argument, and the clauses that make it true.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct Premise {
     changes: &'static [RuleChange],
     pub clauses: &'static [Clause],

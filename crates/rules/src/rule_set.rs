@@ -120,7 +120,6 @@ impl RuleSet {
     }
 
     /// The premises of the argument for a single change. A combination has no argument.
-    #[doc(hidden)]
     pub fn premises(&self) -> Vec<&'static Premise> {
         match Vec::from_iter(self.policy.changes())[..] {
             [change] if !self.policy.has_quorums() => Premise::of(change).collect(),

@@ -3,6 +3,5 @@
 //! This crate does not know Raft.
 
 pub mod i18n;
-#[doc(hidden)]
 pub mod typed_number;
 pub mod util;

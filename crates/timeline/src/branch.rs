@@ -46,7 +46,6 @@ struct TakenAction {
 }
 
 /// One of the lab's clients that has sent a request.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LabSender {
     pub id: ClientId,
@@ -434,13 +433,11 @@ impl Branch {
         &self.done
     }
 
-    #[doc(hidden)]
     pub fn lab_senders(&self) -> impl Iterator<Item = LabSender> {
         self.senders.iter().map(|&(_, sender)| sender)
     }
 
     /// The verb of a step, with the names of the servers that it has reached. `None` if the step has done nothing at all.
-    #[doc(hidden)]
     pub fn verb_as_taken(&self, step: usize) -> Option<Verb> {
         let first = self.actions.partition_point(|action| action.step < step);
         let actions = self.actions[first..]
@@ -459,7 +456,6 @@ impl Branch {
     }
 
     /// The client and the request of a step that acted at one of the lab's clients.
-    #[doc(hidden)]
     pub fn deed_of(&self, step: usize) -> Option<&ClientDeed> {
         self.first_action_of(step)?.deed.as_ref()
     }
@@ -470,7 +466,6 @@ impl Branch {
     }
 
     /// The name of the step with this index: its deed or its change of a timer, or else its verb.
-    #[doc(hidden)]
     pub fn name_of(&self, step: usize) -> EventLine {
         let deed = self.deed_of(step).cloned().map(ClientDeed::into_line);
         deed.or_else(|| self.first_action_of(step)?.timer_change.clone())
@@ -493,13 +488,11 @@ impl Branch {
     }
 
     /// The oldest come first. A very long run loses its oldest incidents.
-    #[doc(hidden)]
     pub fn incidents(&self) -> &[Incident] {
         &self.incidents
     }
 
     /// The oldest come first.
-    #[doc(hidden)]
     pub fn leader_spans(&self) -> Vec<LeaderSpan> {
         leader_spans::of(self.lanes())
     }

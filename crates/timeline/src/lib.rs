@@ -78,22 +78,18 @@ pub mod spacetime;
 mod tempo;
 mod timelines;
 
-#[doc(hidden)]
 pub use branch::LabSender;
 pub use branch::{Branch, BranchId, ForkPoint, TakenStep};
 pub use checkpoints::Granularity;
 pub use compare::{Differences, NodeDifferences, OPERATIONS_MAX, Pair, differences};
 pub use divergence::{Divergence, DivergenceSearch, DivergenceStatus};
 pub use episodes::Episode;
-#[doc(hidden)]
 pub use incidents::{Incident, IncidentKind, MemberChange, ServerFault};
 pub use journey::{Direction, EventFilter, JourneyProgress, SearchTarget};
 pub use lanes::{LaneChange, LaneState};
-#[doc(hidden)]
 pub use leader_spans::LeaderSpan;
 pub use mark::{Mark, MarkKind, MarkKinds};
 pub use moment::Moment;
-#[doc(hidden)]
 pub use removal::RemovedAct;
 pub use tempo::Tempo;
 pub use timelines::{BRANCHES_MAX, PlayOutcome, Timeline};

@@ -13,7 +13,6 @@ use super::moment::Moment;
 use super::timelines::Timeline;
 
 /// All that [`Timeline::restore_act`] needs.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct RemovedAct {
     /// The branch that had the act. It is gone.
@@ -43,7 +42,6 @@ impl RemovedAct {
     }
 }
 
-#[doc(hidden)]
 impl Branch {
     /// The index of the last act in the script, wherever the playhead is.
     pub fn last_act(&self) -> Option<usize> {
@@ -60,7 +58,6 @@ impl Branch {
     }
 }
 
-#[doc(hidden)]
 impl Timeline {
     /// Removes the last act of the shown branch, and starts a journey to its moment. A branch that consisted of this act
     /// goes with it. `None` if there is no act, or if the branch has not been simulated up to it.

@@ -271,7 +271,6 @@ impl Timeline {
     }
 
     /// A copy of the run as an act would find it: without the user's later acts.
-    #[doc(hidden)]
     pub fn run_for_action(&self) -> Run {
         let mut run = self.run.clone();
         run.follow(Arc::new(without_later_acts(

@@ -273,7 +273,6 @@ impl Trace {
     }
 
     /// `true` if the runner says that the test of this run has passed.
-    #[doc(hidden)]
     pub const fn has_passed(&self) -> bool {
         // A recorded test without a result counts as failed.
         self.origin.failure.is_none() && (self.origin.has_passed || self.is_recording())
@@ -293,7 +292,6 @@ impl Trace {
     }
 
     /// The CRC-32 that a source file had when it was recorded.
-    #[doc(hidden)]
     pub fn checksum(&self, file: &str) -> Option<u32> {
         let mut pairs = self.origin.checksums.split(' ');
         pairs.find_map(|pair| pair.strip_prefix(file)?.strip_prefix('=')?.parse().ok())

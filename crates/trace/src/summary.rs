@@ -77,7 +77,6 @@ impl TraceSummary {
 
 impl Trace {
     /// The terms, the leaders, the commit index, and how a printed log ends. Servers have their ids.
-    #[doc(hidden)]
     pub fn say_summary(&self, lang: Lang) -> String {
         let summary = &self.summary;
         let texts = SummaryTexts::new(lang);

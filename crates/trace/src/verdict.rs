@@ -51,7 +51,6 @@ pub struct LocatedViolation {
     /// The two entries, if the violation is that they differ.
     pub difference: Option<Difference>,
     /// `true` if a server still stores one of the `writes` at the end of the run.
-    #[doc(hidden)]
     pub has_copies: bool,
 }
 

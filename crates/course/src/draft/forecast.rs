@@ -17,7 +17,6 @@ const SECONDS: u32 = 2;
 /// Keeps the list short.
 const MAX_ENTRIES: usize = 3;
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug)]
 pub struct Forecast {
     pub ask: String,

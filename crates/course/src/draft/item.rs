@@ -41,7 +41,6 @@ pub enum ItemKind {
     Exercise(Kind, u8),
     /// A card that only shows something, or a text with mistakes.
     Other,
-    #[doc(hidden)]
     Experiment,
 }
 
@@ -53,9 +52,7 @@ pub enum ItemField {
     Text,
     Ask,
     Answer(usize),
-    #[doc(hidden)]
     Steps,
-    #[doc(hidden)]
     ModelAnswer,
 }
 
@@ -96,7 +93,6 @@ impl DraftItem {
     }
 
     /// The item with the keys of one `[[lesson.card]]`.
-    #[doc(hidden)]
     pub fn of_table(card: &RawTable) -> Self {
         Self::new(&format!("{HEADER}{}", card.write("lesson.card.")))
     }
@@ -124,7 +120,6 @@ impl DraftItem {
     }
 
     /// An experiment that begins at the present moment of a run, with texts to replace.
-    #[doc(hidden)]
     pub fn experiment(run: &Run, lang: Lang) -> Self {
         let steps = say!(
             lang,
@@ -279,13 +274,11 @@ impl DraftItem {
     }
 
     /// The text that students see with the right answer of a question.
-    #[doc(hidden)]
     pub fn reason(&self, lang: Lang) -> &str {
         let value = self.card.as_ref().and_then(|card| card.get("reason"));
         value.map_or("", |value| typed(value, lang))
     }
 
-    #[doc(hidden)]
     pub fn with_reason(&self, text: &str, lang: Lang) -> Self {
         let Some(mut card) = self.card.clone() else {
             return self.clone();

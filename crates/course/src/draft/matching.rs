@@ -11,7 +11,6 @@ use flotilla_text::i18n::Lang;
 use super::{FrozenWorksheet, HomeworkDraft, ReadyWorksheet};
 use crate::grading::card_texts;
 
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum HomeworkOrigin {
     Lecturer,
@@ -19,7 +18,6 @@ pub enum HomeworkOrigin {
     EarlierWorksheet,
 }
 
-#[doc(hidden)]
 #[derive(Clone)]
 pub struct MatchingHomework {
     pub scenario: Scenario,

@@ -80,7 +80,6 @@ impl Rubric {
     }
 
     /// Plays the question so many times with other election timeouts. Returns how often its answer changes.
-    #[doc(hidden)]
     pub fn other_outcomes(&self, tries: usize) -> usize {
         let opened = open(&self.scenario, self.scenario.seed, &self.card);
         let (Task::Predict { answers, first, .. }, Ok(opened)) = (&self.card.task, opened) else {

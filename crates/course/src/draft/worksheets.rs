@@ -5,7 +5,6 @@ use flotilla_text::i18n::{Lang, Text, text};
 
 use super::HomeworkDraft;
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct ReadyWorksheet {
     pub id: &'static str,
@@ -50,7 +49,6 @@ impl ReadyWorksheet {
 }
 
 /// A file in the folder `frozen`: an earlier edition in one language. Work on it is still graded, so it never changes.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FrozenWorksheet {
     pub id: &'static str,

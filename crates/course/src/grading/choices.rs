@@ -9,7 +9,6 @@ use serde_json::{Map, Value, from_value, json};
 use super::{List, ListChoices, Points, merge};
 
 /// Each is `None` until the lecturer chooses, so the file of a second marker changes only what they have chosen.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct GradeChoices {
     gives_points: Option<bool>,

@@ -33,7 +33,6 @@ struct Targets {
 }
 
 /// Like [`List::scaled`], for any maximum.
-#[doc(hidden)]
 pub fn scaled_points(points: &[Points], maximum: Points) -> Option<Vec<Points>> {
     let maximum = u128::from(maximum.0);
     let total: u128 = points.iter().map(|points| u128::from(points.0)).sum();

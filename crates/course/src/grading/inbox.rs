@@ -32,7 +32,6 @@ pub struct Inbox {
     pub lists: Vec<List>,
     pub remarks: Vec<FileRemark>,
     /// The path and the text of each file of marks. A student may have made it, so it counts only on request.
-    #[doc(hidden)]
     pub mark_files: Vec<(String, String)>,
     /// The number of downloads so far.
     downloads: usize,
@@ -149,7 +148,6 @@ impl Inbox {
     }
 
     /// The positions of the lists to complete. A platform's list is left out if later ones have all its students.
-    #[doc(hidden)]
     pub fn current_lists<'a>(
         &self,
         submissions: impl IntoIterator<Item = &'a Submission>,

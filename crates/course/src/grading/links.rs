@@ -99,7 +99,6 @@ pub fn has_link(text: &str) -> bool {
 }
 
 /// `true` if the text has a link, or a file that stands in for one.
-#[doc(hidden)]
 pub fn has_work(text: &str) -> bool {
     has_link(text) || text.contains(share::FILE_HEADING)
 }

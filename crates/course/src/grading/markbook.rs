@@ -11,12 +11,10 @@ use super::{GradeChoices, Points, merge};
 const FORMAT: u64 = 1;
 
 /// The hash of the homework, the experiment, the student and the answer, in hexadecimal digits.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct AnswerHash(pub(super) String);
 
 /// Both texts are as the lecturer typed them.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct AnswerMark {
     pub points: String,
@@ -37,7 +35,6 @@ impl AnswerMark {
 }
 
 /// The marks of one homework, and all else that decides its grades.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Markbook {
     /// The `id` of the lesson.

@@ -38,10 +38,8 @@ pub use assignment::check_assignment;
 pub use canvas::{Gradebook, GradebookColumn};
 pub use change::ItemChange;
 pub(crate) use change::card_texts;
-#[doc(hidden)]
 pub use choices::GradeChoices;
 pub use completion::ListChoices;
-#[doc(hidden)]
 pub use completion::scaled_points;
 pub use encoding::Decoders;
 pub use flotilla_simulator::scenario::lesson::Points;
@@ -49,20 +47,15 @@ pub use inbox::{Inbox, MAX_BYTES, is_archive, is_clutter, looks_handed_in};
 pub use limits::GradingLimit;
 pub use links::{fragments, has_link, has_page_address, has_work};
 pub use list::List;
-#[doc(hidden)]
 pub use markbook::{AnswerHash, AnswerMark, Markbook};
 pub use model_answer::ModelAnswer;
 pub use moodle::Worksheet;
-#[doc(hidden)]
 pub use notice::doubt_about_dates;
 pub use person::Person;
 pub use problem::{FileRemark, Problem};
-#[doc(hidden)]
 pub use replacement::GradeReplacement;
 pub use roll::Roll;
 pub use submission::{GradedSubmission, Submission};
-#[doc(hidden)]
 pub use table::MarkedExport;
 pub use table::{GradeExport, printable};
-#[doc(hidden)]
 pub use written::{ClassAnswers, EqualAnswers, MarkedAnswer, MarkedExperiment};

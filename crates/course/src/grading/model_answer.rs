@@ -8,7 +8,6 @@ const PHRASE_WORDS: usize = 5;
 /// Two honest answers may share fewer phrases.
 const SHARED_MIN: usize = 8;
 
-#[doc(hidden)]
 pub struct ModelAnswer {
     phrases: BTreeSet<String>,
 }

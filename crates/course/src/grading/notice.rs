@@ -75,7 +75,6 @@ impl DownloadNotice {
 }
 
 /// One warning for the whole class, if a later upload could have gone unnoticed.
-#[doc(hidden)]
 pub fn doubt_about_dates(rows: &[GradedSubmission], lang: Lang) -> Option<String> {
     let mut downloads = rows.iter().map(|row| &row.submission.other_downloads);
     let reason = match downloads.find_map(|others| others.missing_date.as_ref())? {

@@ -5,7 +5,6 @@ use sha2::{Digest, Sha256};
 
 use super::{GradedSubmission, Points};
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct GradeReplacement {
     /// Stands for the grade's cell, also in a later download. The browser stores it, so it is a hash.

@@ -54,7 +54,6 @@ pub struct Submission {
 
 impl Submission {
     /// The student's copy of the homework. It may be forged, so nobody is graded by it.
-    #[doc(hidden)]
     pub fn lesson_copy(&self) -> Option<Arc<Lesson>> {
         let mut links = self.links.iter().take(MAX_WORKS);
         links.find_map(|link| decode_work(link).ok()?.branches[0].lesson.clone())
@@ -101,7 +100,6 @@ pub struct GradedSubmission {
     /// One result for each graded card, or none if the submission could not be graded.
     pub graded: Vec<Graded>,
     /// The work on each experiment, or none if the submission could not be graded.
-    #[doc(hidden)]
     pub notes: Vec<LabNotes>,
     /// The assignment, if it has only experiments. Then no graded run carries it into a link.
     ungraded: Option<Scenario>,
@@ -157,7 +155,6 @@ impl GradedSubmission {
     }
 
     /// Like [`Problem::say`], but also translates this row's notices about downloads.
-    #[doc(hidden)]
     pub fn say(&self, problem: &Problem, lang: Lang) -> String {
         let text = problem.say(lang);
         let mut notices = self.notices.iter();
@@ -421,7 +418,6 @@ impl GradedSubmission {
     }
 
     /// `true` if the work has results or notes, even if its author is in doubt.
-    #[doc(hidden)]
     pub fn has_results(&self) -> bool {
         !self.graded.is_empty() || !self.notes.is_empty()
     }

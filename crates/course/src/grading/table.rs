@@ -26,7 +26,6 @@ impl GradeExport<'_> {
         self.unmarked().csv(separator)
     }
 
-    #[doc(hidden)]
     pub const fn unmarked(&self) -> MarkedExport<'_> {
         MarkedExport {
             grades: GradeExport { ..*self },
@@ -91,7 +90,6 @@ impl GradeExport<'_> {
 }
 
 /// The grades with the marks for written answers.
-#[doc(hidden)]
 pub struct MarkedExport<'a> {
     pub grades: GradeExport<'a>,
     /// The experiments that have a value. If there are any, each task has points, too.

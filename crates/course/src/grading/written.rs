@@ -14,7 +14,6 @@ const TELLING_LETTERS: usize = 60;
 const HASH_BYTES: usize = 16;
 
 /// The answers to one experiment.
-#[doc(hidden)]
 pub struct ClassAnswers {
     /// The `id` of the experiment's card.
     pub card: String,
@@ -27,7 +26,6 @@ pub struct ClassAnswers {
 }
 
 /// The rows whose answers differ at most in case and spacing.
-#[doc(hidden)]
 pub struct EqualAnswers {
     pub rows: Vec<usize>,
     pub is_empty: bool,
@@ -98,7 +96,6 @@ impl ClassAnswers {
 }
 
 /// An experiment that counts.
-#[doc(hidden)]
 #[derive(Clone, PartialEq)]
 pub struct MarkedExperiment {
     pub card: String,
@@ -108,7 +105,6 @@ pub struct MarkedExperiment {
     pub answers: Vec<MarkedAnswer>,
 }
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Default)]
 pub struct MarkedAnswer {
     /// `None` while the answer has no mark, or one above the experiment's value.

@@ -40,7 +40,6 @@ const WORKSHEET_WORDS: Text = text!(
 );
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub enum SearchHit {
     Answer(Arc<ShortAnswer>),
     Section(&'static CourseChapter, &'static ChapterSection),
@@ -56,7 +55,6 @@ pub enum SearchHit {
 }
 
 /// Searches in one language. English words count in every language, because lectures use them.
-#[doc(hidden)]
 pub struct SearchIndex {
     pub lang: Lang,
     keywords: Keywords,

@@ -24,7 +24,6 @@ catalogue! {
 }
 
 /// The warning that stands at the answers.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct ReadingPremise {
     left_out: Vec<String>,

@@ -39,7 +39,6 @@ impl From<LogsProblem> for Unreadable {
 }
 
 /// Extends [`Unreadable`], whose problems and choices are released.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReadingError {
     /// For an added problem, this has the nearest released one.
@@ -50,7 +49,6 @@ pub struct ReadingError {
 }
 
 /// A [`ReadingChoice`] in words.
-#[doc(hidden)]
 pub struct OfferedReading<'a> {
     pub label: String,
     pub text: &'a str,

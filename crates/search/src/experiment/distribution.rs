@@ -126,13 +126,11 @@ impl Distribution {
     }
 
     /// The number of runs that ended during a wait; `None` if a saved result does not tell.
-    #[doc(hidden)]
     pub fn unfinished_runs(&self) -> Option<u64> {
         Some(self.unfinished.as_ref()?.values().sum())
     }
 
     /// `true` if this quantile could be higher, had the unfinished waits gone on. The maximum is the quantile 1,000.
-    #[doc(hidden)]
     pub fn is_lower_bound(&self, thousandths: u64) -> bool {
         let (Some(unfinished), Some(value)) = (&self.unfinished, self.quantile(thousandths)) else {
             return false;

@@ -32,7 +32,6 @@ pub fn harm(run: &Run) -> Option<Guarantee> {
 }
 
 /// Like [`harm`], but Leader Completeness counts only for an entry that a server has declared committed.
-#[doc(hidden)]
 pub fn declared_harm(run: &Run) -> Option<Guarantee> {
     first_harm(run, run.monitor().declared_violations())
 }

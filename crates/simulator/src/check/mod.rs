@@ -29,7 +29,6 @@ pub use detail::Detail;
 pub use exemption::LivenessExemption;
 pub use guarantee::Guarantee;
 pub use linearizability::{ClientHistory, Contradiction, Linearizability, NotLinearizable};
-#[doc(hidden)]
 pub use linearizability::{Disproof, Precedence};
 pub(crate) use liveness::failed_trial;
 pub(crate) use logs::keepers;

@@ -185,7 +185,6 @@ impl Monitor {
 
     /// Like [`Self::violations`], but Leader Completeness counts only for an entry that a server has declared committed.
     /// The loss of another entry breaks no promise to a client.
-    #[doc(hidden)]
     pub fn declared_violations(&self) -> impl Iterator<Item = &Violation> {
         let declared = self
             .violations
@@ -200,7 +199,6 @@ impl Monitor {
     }
 
     /// The first violation of each property that depends on how a log is read. They do not count.
-    #[doc(hidden)]
     pub fn disputed_violations(&self) -> &[Violation] {
         &self.disputed
     }
@@ -242,7 +240,6 @@ impl Monitor {
     }
 
     /// Any reason why liveness was not judged, in English.
-    #[doc(hidden)]
     pub fn liveness_caveat(&self) -> Option<String> {
         self.unhealthy.as_ref().map(ToString::to_string)
     }

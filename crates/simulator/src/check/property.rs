@@ -161,7 +161,6 @@ pub struct Violation {
 
 impl Violation {
     /// `true` if a leader lacks a committed entry that no server has declared committed.
-    #[doc(hidden)]
     pub const fn is_undeclared(&self) -> bool {
         matches!(self.detail, Detail::LeaderLacksUndeclared(..))
     }

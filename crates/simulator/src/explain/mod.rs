@@ -14,19 +14,13 @@
 //!
 //! Nothing here changes what a cluster does.
 
-#[doc(hidden)]
 pub mod answer;
-#[doc(hidden)]
 pub mod facts;
-#[doc(hidden)]
 pub mod narration;
-#[doc(hidden)]
 pub mod observed;
 mod period;
 mod promised;
-#[doc(hidden)]
 pub mod state;
-#[doc(hidden)]
 pub mod wording;
 
 pub use promised::{why, words};

@@ -13,13 +13,11 @@ use crate::explain::wording::event_lines;
 use crate::sim::World;
 
 /// Returns one line of JSON.
-#[doc(hidden)]
 pub fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("the names of all fields are texts")
 }
 
 /// The world's last event as a line of the event log: its time, its number, its cause, and what happened.
-#[doc(hidden)]
 pub fn log_line(world: &World, lang: Lang) -> String {
     let mut text = format!("{} #{}", world.now(), world.events());
     if world.cause().0 > 0 {

@@ -326,7 +326,6 @@ impl Metrics {
 
     /// The exact periods in which nothing could be committed. One that goes on ends at `end`. `None` if the branch has
     /// thousands of them.
-    #[doc(hidden)]
     pub fn standstills(&self, end: Time) -> Option<Vec<Range<Time>>> {
         self.service.standstills(end)
     }

@@ -46,13 +46,10 @@ pub struct Bin {
     /// Latencies of the operations that were answered in the bin.
     pub operation: Option<Percentiles>,
     /// The longest of those latencies, in µs.
-    #[doc(hidden)]
     pub longest_wait: Option<u32>,
     /// Number of writes whose clients learned in the bin that they are saved.
-    #[doc(hidden)]
     pub saved_writes: u32,
     /// The most entries of the leader that a member lacks at the end of the bin.
-    #[doc(hidden)]
     pub lag: u32,
 }
 

@@ -218,7 +218,6 @@ impl Tallies {
     }
 
     /// Number of writes whose clients know that they are saved.
-    #[doc(hidden)]
     pub const fn saved_writes(&self) -> u64 {
         self.saved_writes
     }

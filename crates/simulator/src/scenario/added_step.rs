@@ -121,7 +121,6 @@ pub(super) const fn target_of_ask<'v>(
     }
 }
 
-#[doc(hidden)]
 impl Verb {
     pub const fn kind(&self) -> StepKind<'_> {
         if let Self::Ask { leader, change } = self

@@ -10,7 +10,6 @@ const STEPS_MAX: usize = 3;
 impl Run {
     /// The answers behind `reasoning` that name a further action, fault or setting, each after the cause and the question
     /// that it is about. `asked` has the events that need no answer any more.
-    #[doc(hidden)]
     pub fn further_answers(
         &self,
         reasoning: &Reasoning,

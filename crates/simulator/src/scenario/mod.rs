@@ -22,11 +22,8 @@ mod start_flaw;
 mod story;
 mod verb;
 
-#[doc(hidden)]
 pub use added_step::{AddedStep, StepKind};
-#[doc(hidden)]
 pub use expect::all_hold;
-#[doc(hidden)]
 pub use figure::{DecisionKind, FigureChart, FigureLook, FigureQuestion, FigureRuns, FigureScript};
 pub use first_violation::first_violation_time;
 pub use format::{
@@ -35,17 +32,13 @@ pub use format::{
     MAX_TITLE_CHARS, MAX_VALUE_CHARS, MAX_VOTERS, Panel, RunScript, StopScript, VerbKey, decimal,
     duration, is_lecture, parse, verb_name, write,
 };
-#[doc(hidden)]
 pub use format::{
     MAX_RUN_BRANCHES, RawTable, RawValue, change_named, is_figure, probability, quoted,
 };
-#[doc(hidden)]
 pub use recorded::RecordedCluster;
 pub use recount::RecountNote;
 pub use report::{FailureReport, NodeReport, OpsReport, Report, ViolationReport};
-#[doc(hidden)]
 pub use resolve::RoleHolders;
-#[doc(hidden)]
 pub use runner::condition::{ConditionOutcome, TimedCondition};
 pub use runner::{Advance, Failure, Run};
 pub use script::{

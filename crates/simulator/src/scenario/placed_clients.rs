@@ -19,7 +19,6 @@ impl Scenario {
 
     /// Adds a step for each client that a partition places, unless the script has that step. The events stay the same.
     /// Returns the former ticks after which the new steps come.
-    #[doc(hidden)]
     pub fn state_client_places(&mut self) -> Vec<u64> {
         let shows_clients = self.lesson.is_none()
             && (self.title == LIVE_TITLE

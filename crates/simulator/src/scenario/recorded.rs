@@ -9,7 +9,6 @@ use super::{Run, Scenario};
 use crate::sim::{Recording, World};
 
 /// The part of a trace that a run replays. The crate that reads traces implements it.
-#[doc(hidden)]
 pub trait RecordedCluster {
     fn recording(&self) -> &Arc<Recording>;
     fn server_names(&self) -> &Arc<[(NodeId, String)]>;

@@ -9,7 +9,6 @@ use crate::check::{Detail, Property, Violation, can_mix_logs};
 use crate::sim::Config;
 
 catalogue! {
-    #[doc(hidden)]
     pub enum RecountNote {
         ByRules: "This file changes how many servers a commit needs, and Flotilla counts that many. Earlier versions counted a majority, so a result or a grade may differ from theirs.";
         Undeclared: "Earlier versions of Flotilla may not have reported this violation, because no server knew that the entry was committed.";

@@ -82,7 +82,6 @@ pub struct ViolationReport {
 }
 
 impl ViolationReport {
-    #[doc(hidden)]
     pub fn new(violation: &crate::check::Violation, detail: String) -> Self {
         Self {
             property: violation.property.name(),

@@ -8,7 +8,6 @@ use crate::sim::obstacle::Obstacle;
 use crate::sim::{MessageFilter, Server, World};
 
 /// The servers that the words "leader" and "followers" meant when a step was taken.
-#[doc(hidden)]
 #[derive(Clone, Copy, Default, Debug)]
 pub struct RoleHolders {
     leader: Option<NodeId>,

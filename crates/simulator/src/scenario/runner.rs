@@ -299,7 +299,6 @@ impl Run {
     }
 
     /// A copy in which the servers draw other election timeouts. Its scenario and seed no longer reproduce it.
-    #[doc(hidden)]
     pub fn with_other_timeouts(&self, seed: u64) -> Self {
         let mut other = self.clone();
         other.world.redraw_timeouts(seed);
@@ -307,7 +306,6 @@ impl Run {
     }
 
     /// From now on, the story drops no rows. Its memory then grows with the run.
-    #[doc(hidden)]
     pub const fn keep_whole_story(&mut self) {
         self.narration.story.keep_all();
     }

@@ -65,7 +65,6 @@ impl Scenario {
     }
 
     /// A cluster without a script, and with one client.
-    #[doc(hidden)]
     pub fn empty(title: &str, config: Config, seed: u64, until: Time) -> Self {
         Self {
             title: title.into(),

@@ -45,7 +45,6 @@ fn action(step: &Step, lang: Lang) -> String {
 
 impl Verb {
     /// The label of a step with the values that it sets: `change the network (35 % of messages lost)`.
-    #[doc(hidden)]
     pub fn text_with_values(&self, lang: Lang) -> String {
         let action = self.text(lang);
         let values = values(self, lang);
@@ -127,7 +126,6 @@ fn after_restart(change: NodeChange, lang: Lang) -> Option<String> {
 
 impl Run {
     /// The story with a line for each row, after a line that names the run.
-    #[doc(hidden)]
     pub fn story_text(&self, lang: Lang) -> String {
         let scenario = self.scenario();
         let mut text = say!(

@@ -184,7 +184,6 @@ impl Verb {
     ///
     /// # Errors
     /// A word such as "leader" selects no node.
-    #[doc(hidden)]
     pub fn actions(&self, world: &World) -> Result<Vec<Action>, Obstacle> {
         let each = |nodes: &Selector, fits: fn(&Server) -> bool, act: fn(NodeId) -> Action| {
             Ok(fitting(nodes, world, fits)?.iter().map(act).collect())

@@ -13,7 +13,6 @@ pub enum AddedEvent {
     TimeoutChosen(NodeId, Span),
 }
 
-#[doc(hidden)]
 impl World {
     /// The effects of the last event that are no happenings.
     pub fn added_events(&self) -> &[AddedEvent] {

@@ -65,7 +65,6 @@ impl TimerObstacle {
     }
 }
 
-#[doc(hidden)]
 impl World {
     /// The timer at whose end the server starts an election.
     ///

@@ -440,7 +440,6 @@ impl RaisedTerms {
 
 impl Config {
     /// The basic Raft of the paper's Figure 2. It reads through the log, because without a no-op ReadIndex waits for a write.
-    #[doc(hidden)]
     pub fn figure_2() -> Self {
         let mut config = Self::fresh();
         config.raft.no_op = false;

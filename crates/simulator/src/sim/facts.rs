@@ -63,7 +63,6 @@ pub enum Aspect {
 
 impl Happening {
     #[inline]
-    #[doc(hidden)]
     pub fn facts(&self) -> EventFacts {
         use Aspect::{Log, Role, Standing};
         use EventKind::{Client, Election, Fault, Replication};
@@ -153,7 +152,6 @@ impl Happening {
 }
 
 impl EventFacts {
-    #[doc(hidden)]
     pub fn may_change(self, aspect: Aspect) -> bool {
         self.may_change.contains(&aspect)
     }
@@ -161,7 +159,6 @@ impl EventFacts {
 
 impl Site {
     /// The node under which the event log lists the happening.
-    #[doc(hidden)]
     pub const fn node(self) -> Option<NodeId> {
         match self {
             Self::Node(node) | Self::Near(node) | Self::Flight(node, _) | Self::Link(node, _) => {
@@ -173,7 +170,6 @@ impl Site {
     }
 
     /// The nodes that the happening affects; none if it affects the whole cluster.
-    #[doc(hidden)]
     pub fn nodes(self) -> NodeSet {
         match self {
             Self::Link(from, to) => NodeSet::from_iter([from, to]),

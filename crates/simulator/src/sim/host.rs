@@ -23,7 +23,6 @@ impl Host {
     }
 
     /// Returns the host at which a leg has ended; `None` for a node that is down.
-    #[doc(hidden)]
     pub fn receiving(leg: &Leg, world: &World) -> Option<Self> {
         match leg.to {
             LegEnd::Node(node) if !world.server(node)?.is_up() => None,

@@ -69,7 +69,6 @@ pub struct Leg {
 
 impl Leg {
     /// `None` between a client and the proxy.
-    #[doc(hidden)]
     pub const fn server(&self) -> Option<NodeId> {
         match (self.from, self.to) {
             (LegEnd::Node(server), _) | (_, LegEnd::Node(server)) => Some(server),
@@ -92,7 +91,6 @@ impl Leg {
     }
 
     /// `true` for the reply to an operation that was executed.
-    #[doc(hidden)]
     pub const fn has_result(&self) -> bool {
         matches!(
             self.load,

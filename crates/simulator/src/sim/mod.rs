@@ -43,9 +43,7 @@ pub use action::{
     Action, ActionError, Activity, ENDLESS, Heal, LoadConfig, MessageFilter, NetworkChange,
     NodeChange,
 };
-#[doc(hidden)]
 pub use added_event::AddedEvent;
-#[doc(hidden)]
 pub use chosen_timeout::TimerObstacle;
 pub use client::{
     Client, OPERATIONS_KEPT, OperationFailure, OperationRecord, Outcome, OutcomeCounts,
@@ -61,10 +59,8 @@ pub use event::{
     SnapshotHead,
 };
 pub use facts::EventKind;
-#[doc(hidden)]
 pub use facts::{Aspect, Importance, Site};
 pub use host::Host;
-#[doc(hidden)]
 pub use lab_clients::{
     CONNECT_TIMEOUT, ClientAction, ClientEvent, ClientFinding, ClientLetter, LabClient,
     RequestTrail, SearchStatus, SearchWait, longest_pause,
@@ -78,10 +74,8 @@ pub use recording::{
     Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, ObservedMessage,
     RecordedCommand, Recording,
 };
-#[doc(hidden)]
 pub use requests::{REQUESTS_MAX, RequestState};
 pub use retries::first_copy;
-#[doc(hidden)]
 pub use sender::Sender;
 pub(crate) use server::are_lookalikes;
 pub use server::{ArmedTimer, Server, Unwritten};

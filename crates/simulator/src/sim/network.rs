@@ -55,13 +55,11 @@ impl Flight {
     }
 
     /// `true` if it waits until somebody delivers it.
-    #[doc(hidden)]
     pub fn is_held(&self) -> bool {
         self.arrives >= self.sent + HOLD
     }
 
     /// Returns the time when the message arrives or is lost.
-    #[doc(hidden)]
     pub fn ends_at(&self) -> Time {
         self.dies.unwrap_or(self.arrives)
     }

@@ -98,7 +98,6 @@ impl World {
     }
 
     /// The state that a crash of this server would take now, because its disk lacks it.
-    #[doc(hidden)]
     pub fn unwritten(&self, id: NodeId) -> Unwritten {
         let writing = self
             .server(id)
@@ -348,7 +347,6 @@ impl World {
     }
 
     /// `true` if a simulated server has deleted entries in the last event, and has put none in their place.
-    #[doc(hidden)]
     pub fn has_only_deleted(&self) -> bool {
         self.coverage().is_none() && self.happenings().iter().any(|happening| {
             matches!(*happening, Happening::Wrote { log: Some((first, last, 1..)), .. } if last < first)

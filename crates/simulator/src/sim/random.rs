@@ -40,7 +40,6 @@ impl Stream {
     }
 
     /// Uses the Fisher–Yates method, so every order is equally likely.
-    #[doc(hidden)]
     pub fn shuffle<T>(&mut self, items: &mut [T]) {
         for last in (1..items.len()).rev() {
             items.swap(last, self.below(last as u64 + 1) as usize);

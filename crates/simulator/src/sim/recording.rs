@@ -137,7 +137,6 @@ pub struct NodeState {
     pub applied: LogIndex,
     pub configuration: Configuration,
     /// The last index that the node has only in its snapshot, or 0 if that is unknown.
-    #[doc(hidden)]
     pub snapshot: LogIndex,
     /// `None` if the log is unchanged.
     pub log: Option<LogChange>,

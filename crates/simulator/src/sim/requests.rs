@@ -19,7 +19,6 @@ use super::world::World;
 use crate::sim::kv::{ClientId, Operation};
 
 /// The limit on open requests, and on the ended requests that a run remembers.
-#[doc(hidden)]
 pub const REQUESTS_MAX: usize = 40;
 
 /// The wait after a refusal. A leader that transfers its leadership would only refuse again.
@@ -30,7 +29,6 @@ const LATE: Span = Span::from_millis(100);
 
 /// The state of an open request, as its client knows it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum RequestState {
     WaitsForLeader,
     /// The last attempt began at this time.
@@ -102,7 +100,6 @@ impl Requests {
     }
 }
 
-#[doc(hidden)]
 impl World {
     /// The numbers of the open requests, the oldest first.
     pub fn open_requests(&self) -> impl DoubleEndedIterator<Item = u64> {

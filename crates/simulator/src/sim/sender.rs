@@ -72,7 +72,6 @@ impl Sender {
     }
 }
 
-#[doc(hidden)]
 impl World {
     /// `None` if the run has no such operation, or has forgotten it.
     pub fn sender(&self, operation: u64) -> Option<Sender> {

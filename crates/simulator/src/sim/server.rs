@@ -44,7 +44,6 @@ pub struct ArmedTimer {
     pub(super) cause: EventId,
 }
 
-#[doc(hidden)]
 impl ArmedTimer {
     /// The whole timeout, on the server's clock.
     pub fn length(&self) -> Span {
@@ -369,7 +368,6 @@ impl Server {
     }
 
     /// `true` if the log has another entry of the same term at this index. That violates Log Matching.
-    #[doc(hidden)]
     pub fn has_lookalike(&self, index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
         let own = self.log().get(index);
         own.is_some_and(|own| are_lookalikes(own, entry))
@@ -451,7 +449,6 @@ pub(crate) fn are_lookalikes(one: &Entry<SharedCommand>, other: &Entry<SharedCom
 }
 
 /// The part of a server's persistent state that only its memory had.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Unwritten {
     /// The first and the last index.

@@ -59,7 +59,6 @@ impl Lang {
         }
     }
 
-    #[doc(hidden)]
     pub fn translation(self, section: Section, key: u32) -> Option<&'static str> {
         self.table(section)?.get(key)
     }

@@ -28,7 +28,6 @@ pub fn labelled(label: &str, value: &str, lang: Lang) -> String {
 }
 
 /// `1,800 s` for `1.800 s`, in a language whose readers would take the point for a separator of thousands.
-#[doc(hidden)]
 pub fn with_decimal_sign(number: &str, lang: Lang) -> String {
     let Some((whole, fraction)) = number.split_once('.') else {
         return number.to_owned();

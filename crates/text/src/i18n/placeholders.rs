@@ -67,7 +67,6 @@ pub(super) fn fill_named(template: &str, values: &[(&str, &dyn Display)]) -> Str
 }
 
 /// `true` for the invisible signs that can reverse all text after them, such as the right-to-left override.
-#[doc(hidden)]
 pub const fn sets_direction(sign: char) -> bool {
     matches!(sign, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }

@@ -4,7 +4,6 @@ pub mod at_once;
 pub mod csv;
 pub mod encoding;
 pub mod error;
-#[doc(hidden)]
 pub mod invariant;
 pub mod joined;
 mod named_enum;

@@ -1,7 +1,6 @@
 //! Defines an enum together with the list and the names of its variants, so that none can be left out.
 
 /// Defines an enum with `ALL`, `name` and `from_name`. Files and links contain the names, so they never change.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! named_enum {
     ($(#[$doc:meta])* pub enum $type:ident { $($(#[$variant_doc:meta])* $variant:ident = $name:literal,)+ }) => {

@@ -70,7 +70,6 @@ impl EntryHistory {
     }
 
     /// Starts a replay that follows only this entry.
-    #[doc(hidden)]
     pub fn of_entry(timeline: &Timeline, index: LogIndex, entry: &Entry<SharedCommand>) -> Self {
         Self::start(timeline, (index, entry.term), Some(entry))
     }
@@ -110,7 +109,6 @@ impl EntryHistory {
     }
 
     /// Like [`Self::is_of`], for a replay from [`Self::of_entry`].
-    #[doc(hidden)]
     pub fn is_of_entry(
         &self,
         timeline: &Timeline,

@@ -4,22 +4,18 @@ use flotilla_simulator::scenario::MAX_FILE_BYTES;
 
 use super::{ShareError, SharedRun, read, seal, text, unseal_within};
 
-#[doc(hidden)]
 pub const FILE_HEADING: &str = "Flotilla homework file:";
 
 /// `None` if the work is too large even for a file.
-#[doc(hidden)]
 pub fn encode_file(work: &SharedRun) -> Option<String> {
     let text = text(work).ok()?;
     (text.len() <= MAX_FILE_BYTES).then(|| format!("{FILE_HEADING}\n{}\n", seal(&text)))
 }
 
-#[doc(hidden)]
 pub fn is_work_file(text: &str) -> bool {
     fragment(text).is_some()
 }
 
-#[doc(hidden)]
 pub fn decode_file(text: &str) -> Result<SharedRun, ShareError> {
     let fragment = fragment(text).ok_or(ShareError::Damaged)?;
     read(&unseal_within(fragment, MAX_FILE_BYTES)?)

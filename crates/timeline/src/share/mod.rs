@@ -37,7 +37,6 @@ pub use limits::{
     MAX_TEXT_BYTES, MAX_UNDER_WAY,
 };
 pub use presentation::{Presentation, Stop};
-#[doc(hidden)]
 pub use view::PREPARED_LINE;
 pub use view::student_name;
 
@@ -55,7 +54,6 @@ const UNTITLED: &str = "Flotilla";
 const SEPARATOR: char = '\0';
 
 /// The checksum of Ethernet and zip. It detects every change within 32 successive bits.
-#[doc(hidden)]
 pub static CRC_32: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 
 /// The content of a link: a run with its branches, and the view of it.
@@ -120,7 +118,6 @@ pub fn encode(shared: &SharedRun) -> Result<String, ShareError> {
 }
 
 /// The text that [`read`] reads.
-#[doc(hidden)]
 pub fn text(shared: &SharedRun) -> Result<String, ShareError> {
     let branches: Vec<_> = shared.branches.iter().map(with_title_and_end).collect();
     check(shared, &branches)?;
@@ -271,7 +268,6 @@ pub fn whole_fragment(text: &str) -> Option<&str> {
     whole_fragment_within(text, MAX_LINK_CHARS)
 }
 
-#[doc(hidden)]
 pub fn whole_fragment_within(text: &str, max_letters: usize) -> Option<&str> {
     let (version, letters) = text.split_once('.')?;
     let letters = letters.get(..max_letters).unwrap_or(letters);

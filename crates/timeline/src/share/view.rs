@@ -11,7 +11,6 @@ use super::{Moment, ShareError, SharedRun, number};
 const MAX_STUDENT_CHARS: usize = 100;
 
 /// The line of a step with which the page prepares a live run. No file has it, and it is not the user's.
-#[doc(hidden)]
 pub const PREPARED_LINE: u32 = u32::MAX;
 
 pub(super) fn write(shared: &SharedRun) -> String {

@@ -198,7 +198,6 @@ impl SpaceTime {
     }
 
     /// Like [`Self::work_observed`], but `observe` gets the whole run, and the points, too.
-    #[doc(hidden)]
     pub fn work_with_run(
         &mut self,
         branch: &Branch,

@@ -58,14 +58,12 @@ pub(super) fn before_next_news(branch: &Branch, tick: u64) -> Option<&Run> {
 
 impl SpaceTime {
     /// Makes no texts for routine events, and leaves out long stretches of them.
-    #[doc(hidden)]
     pub fn skipping_routine(mut self) -> Self {
         self.builder.skips_routine = true;
         self
     }
 
     /// A time from which a short replay finds the last news before `at`. It is earlier than `at`, or zero.
-    #[doc(hidden)]
     pub fn before_news(branch: &Branch, at: Time) -> Time {
         // A stretch that begins exactly at a checkpoint is replayed from the one before, so it begins just after it.
         let before = Time(at.0.saturating_sub(2));

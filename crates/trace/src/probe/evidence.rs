@@ -52,7 +52,6 @@ impl RecordedFact {
         }
     }
 
-    #[doc(hidden)]
     pub fn say(&self, lang: Lang) -> String {
         use FailureSign::*;
 
@@ -199,16 +198,12 @@ pub struct Evidence {
     /// Number of times that this happens in the run.
     pub count: u32,
     /// The logs of the suspects at this line. Only the first finding of a run has them.
-    #[doc(hidden)]
     pub logs: Vec<LogOutline>,
     /// `false` if `place` only shows the function.
-    #[doc(hidden)]
     pub is_at_statement: bool,
     /// The false request that has led a correct server to break the rule. `place` is then that of its sender.
-    #[doc(hidden)]
     pub misled_by: Option<FailureSign>,
     /// The step that `fact` misses, if it came after all.
-    #[doc(hidden)]
     pub late_step: Option<LateStep>,
 }
 
@@ -302,7 +297,6 @@ impl Evidence {
         self.wait.as_ref().map(|(_, word)| WaitReason::read(word))
     }
 
-    #[doc(hidden)]
     pub fn say_fact(&self, lang: Lang) -> String {
         match &self.late_step {
             Some(late) => late.say(lang),
@@ -311,7 +305,6 @@ impl Evidence {
     }
 
     /// The statement to look at. The server has run it.
-    #[doc(hidden)]
     pub fn statement_place(&self) -> Option<&CodePlace> {
         match &self.statement {
             _ if self.is_at_statement => self.place.as_ref(),
@@ -321,14 +314,12 @@ impl Evidence {
     }
 
     /// Names the function of a finding that has no statement.
-    #[doc(hidden)]
     pub fn say_function(&self, lang: Lang) -> Option<String> {
         let CodePlace { function, source } = self.place.as_ref()?;
         let sentence = EvidenceTexts::new(lang).seen_in(function, source);
         self.statement_place().is_none().then_some(sentence)
     }
 
-    #[doc(hidden)]
     pub fn advice(&self, lang: Lang) -> Option<&'static str> {
         let texts = EvidenceTexts::new(lang);
         let sign = match (&self.fact, &self.misled_by) {
@@ -347,7 +338,6 @@ impl Evidence {
 
     /// What the statement does, where a goroutine waits, the call that has led there, and how often this happens.
     /// They are for a reader who sees the [`statement_place`](Self::statement_place).
-    #[doc(hidden)]
     pub fn circumstances(&self, lang: Lang) -> Vec<String> {
         self.circumstances_beside(self.statement_place(), lang)
     }

@@ -44,7 +44,6 @@ impl Contradiction {
     }
 
     /// `None` for a stale read, and if the history is too long for the search.
-    #[doc(hidden)]
     pub const fn disproof(&self) -> Option<&Arc<Disproof>> {
         self.disproof.as_ref()
     }

@@ -18,7 +18,6 @@ const CONFLICT_OPERATIONS_MAX: usize = 60;
 
 /// The operations are as they were at the violation.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum Disproof {
     /// Each of two values came before the other. The second step ends in the first reply that no order explains.
     BothOrders(Box<[Precedence; 2]>),
@@ -28,7 +27,6 @@ pub enum Disproof {
 
 /// One value came before another, because an operation with the first ended before one with the second began.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub struct Precedence {
     /// `None` stands for an absent key.
     pub values: [Option<Arc<str>>; 2],

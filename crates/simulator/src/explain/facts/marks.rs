@@ -66,7 +66,6 @@ fn lookalikes(world: &World, witness: &Witness, server: &Server) -> Range<u64> {
 }
 
 /// `true` if all [`differing`] entries of a server are attempts at recent writes whose clients know that they are saved.
-#[doc(hidden)]
 pub fn has_old_copies(world: &World, witness: &Witness, server: &Server) -> bool {
     let mut indices = differing(world, witness, server);
     !indices.is_empty() && indices.all(|index| is_saved_write(world, server, LogIndex(index)))
@@ -149,7 +148,6 @@ pub fn followers(world: &World, server: &Server) -> NodeSet {
 }
 
 /// The other candidate that a server has voted for, until that election has a winner.
-#[doc(hidden)]
 pub fn open_vote(witness: &Witness, server: &Server) -> Option<NodeId> {
     let node = server.node()?;
     // A recorded run may begin after the win.

@@ -81,22 +81,16 @@ pub struct Narration {
     /// The index and term of the last committed entry that a server has erased. Raft's rules never do that.
     pub erased: Option<(LogIndex, Term)>,
     /// The value behind `line`. The page shows its words.
-    #[doc(hidden)]
     pub sentence: Arc<Sentence>,
     /// `None` if the sentence only repeats an action.
-    #[doc(hidden)]
     pub question: Option<WhyQuestion>,
     /// The latest headline that had a question.
-    #[doc(hidden)]
     pub last_question: Option<HeadlineQuestion>,
     /// A second sentence: about the same hop at a stop of *Step*, or about the client that a cut adds.
-    #[doc(hidden)]
     pub addition: Option<Arc<Sentence>>,
     /// Empty for a recorded run, which has its own report.
-    #[doc(hidden)]
     pub story: RunStory,
     /// `true` if timeouts are by hand, and only an election can help the cluster.
-    #[doc(hidden)]
     pub needs_timeout: bool,
     deeds: HopDeeds,
     selector: HeadlineSelector,
@@ -179,7 +173,6 @@ impl Narration {
     }
 
     /// The narration for a reader who goes step by step. It also tells deeds that are too small for a headline.
-    #[doc(hidden)]
     #[must_use]
     pub fn step_by_step(&self) -> Self {
         let mut narration = self.clone();
@@ -191,7 +184,6 @@ impl Narration {
     }
 
     /// The same narration, which also introduces the last client that the cut of its headline has added.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_new_client(mut self, world: &World) -> Self {
         if matches!(self.sentence.topic(), Some(Topic::Partition | Topic::Cut))
@@ -205,7 +197,6 @@ impl Narration {
     }
 
     /// The words of the sentence and of its addition.
-    #[doc(hidden)]
     pub fn say(&self, lang: Lang) -> String {
         let sentences = [&self.sentence].into_iter().chain(&self.addition);
         let words = paragraph(
@@ -216,13 +207,11 @@ impl Narration {
     }
 
     /// `true` for a request whose client was told that it is saved, and that the cluster has lost.
-    #[doc(hidden)]
     pub fn is_lost(&self, operation: u64) -> bool {
         self.damage.lost_writes.contains(&operation)
     }
 
     /// The cause for which election follows election, from its headline until an action or a lasting leader.
-    #[doc(hidden)]
     pub const fn election_loop(&self) -> Option<&ElectionLoopCause> {
         self.election_loop.told.as_ref()
     }
@@ -241,7 +230,6 @@ impl Narration {
     }
 
     /// The most promising candidate of a term, and the standing that the story gives it. `None` without a candidate.
-    #[doc(hidden)]
     pub fn election_standing(
         &self,
         term: Term,

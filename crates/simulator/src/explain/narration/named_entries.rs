@@ -9,7 +9,6 @@ use crate::sim::World;
 
 impl Narration {
     /// The entries that the headline is about: by their index, by their write, or as those for which a leader waits.
-    #[doc(hidden)]
     pub fn named_indices(&self, world: &World, witness: &Witness) -> Vec<LogIndex> {
         let properties = self.sentence.properties();
         let mut indices = Vec::from_iter(properties.index);

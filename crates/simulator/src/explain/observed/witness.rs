@@ -759,7 +759,6 @@ impl Witness {
     }
 
     /// The votes that a server has counted in that election. A leader stops counting when it wins.
-    #[doc(hidden)]
     pub fn counted_votes(&self, node: NodeId) -> Option<Count> {
         Some(self.nodes.get(node.index())?.election?.votes)
     }
@@ -863,7 +862,6 @@ impl Witness {
     }
 
     /// The same for any entry.
-    #[doc(hidden)]
     pub fn is_lookalike_at(&self, index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
         self.contents.is_lookalike(index, entry)
     }

@@ -63,7 +63,6 @@ macro_rules! clauses {
             pub const EVERY: &[Self] = &[$($(Self::$variant,)+)+];
 
             /// The clause that a change replaces.
-            #[doc(hidden)]
             pub const fn of(change: RuleChange) -> Self {
                 match change {
                     $($($(RuleChange::$change)|+ => Self::$variant,)+)+

@@ -56,7 +56,6 @@ fn brief_command(record: &OperationRecord, lang: Lang) -> String {
 
 impl Contradiction {
     /// One sentence. Without a disproof, it is the checker's own report.
-    #[doc(hidden)]
     pub fn reason(&self, lang: Lang) -> String {
         self.disproof()
             .map_or_else(|| self.say(lang), |disproof| conclusion(disproof, lang))

@@ -58,7 +58,6 @@ impl EventLine {
 
     /// If the world's last event has changed a timer, names that act by the time that is left. Its step knows only the
     /// whole timeout, which the user has neither typed nor seen.
-    #[doc(hidden)]
     pub fn of_timer_change(world: &World) -> Option<Self> {
         let [AddedEvent::TimeoutChosen(server, _)] = *world.added_events() else {
             return None;
@@ -78,7 +77,6 @@ impl EventLine {
 }
 
 /// All lines of the world's last event.
-#[doc(hidden)]
 pub fn event_lines(world: &World) -> impl Iterator<Item = EventLine> {
     let happenings = world.happenings().iter();
     let added = world.added_events().iter();

@@ -35,7 +35,6 @@ pub fn by_host(world: &World, lang: Lang) -> Vec<HostEvent<'_>> {
 
 /// Like [`by_host`], for a diagram whose arrows have their own texts. A host tells what it sends only if it has nothing
 /// else to tell.
-#[doc(hidden)]
 pub fn briefly_by_host(world: &World, lang: Lang) -> Vec<HostEvent<'_>> {
     split(world, lang, false)
 }

@@ -207,7 +207,6 @@ impl EntryName {
     }
 
     /// The command, and the index and term if the sentence gives them.
-    #[doc(hidden)]
     pub fn parts(&self) -> (&str, Option<(LogIndex, Term)>) {
         (&self.command, self.place)
     }

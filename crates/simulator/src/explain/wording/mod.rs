@@ -39,13 +39,11 @@ pub(crate) use event_log::{added_event_line, timeout_chosen, timer_left};
 use flotilla_raft::{Configuration, NodeSet};
 use flotilla_text::i18n::{Lang, list_with_and, say};
 pub(crate) use happenings::percent;
-#[doc(hidden)]
 pub use hosts::briefly_by_host;
 pub use hosts::{HostEvent, by_host};
 pub use lapse::Lapse;
 pub use line::{EntryFate, EntryName, Line, Topic};
 pub use numbers::ServerGroup;
-#[doc(hidden)]
 pub use operations::short_form;
 pub(crate) use operations::{client_name, quoted, shortened};
 pub use operations::{leg_arrives, leg_departs, leg_words, on_one_line};

@@ -333,7 +333,6 @@ pub fn on_one_line(text: &impl Display) -> String {
 }
 
 /// The name that the table of logs shows in every language, such as `x=1`.
-#[doc(hidden)]
 pub fn short_form(operation: &Operation) -> String {
     on_one_line(&match operation {
         Operation::Put { key, value } => format!("{}={}", shortened(key), shortened(value)),

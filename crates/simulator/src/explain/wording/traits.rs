@@ -12,7 +12,6 @@ pub trait Say {
 pub trait Rounded {
     fn rounded(self) -> String;
 
-    #[doc(hidden)]
     fn rounded_in(self, lang: Lang) -> String
     where
         Self: Sized,

@@ -154,7 +154,6 @@ fn change(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<RuleChang
 
 /// # Errors
 /// If no change has this name. The message suggests the nearest one.
-#[doc(hidden)]
 pub fn change_named(name: &str) -> Result<RuleChange, String> {
     if let Some(change) = RuleChange::every().find(|change| change.name() == name) {
         return Ok(change);

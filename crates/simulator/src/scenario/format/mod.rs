@@ -72,7 +72,6 @@ pub const MAX_STEPS: usize = 10_000;
 /// The maximum number of bytes in a text of a lesson.
 pub const MAX_TEXT_BYTES: usize = 4_096;
 /// The maximum number of characters in a key, a value or a client's name.
-#[doc(hidden)]
 pub const MAX_VALUE_CHARS: usize = 4_096;
 pub const MAX_TITLE_CHARS: usize = 500;
 /// A simulated day: the longest duration, and the latest time of a step.

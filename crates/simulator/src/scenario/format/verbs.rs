@@ -136,7 +136,6 @@ verbs! {
 
 impl VerbKey {
     /// The verbs for which the screen of a challenge has controls.
-    #[doc(hidden)]
     pub const OF_CHALLENGE: [Self; 12] = [
         Self::Timeout,
         Self::Request,

@@ -7,7 +7,6 @@ use crate::sim::Config;
 
 /// One claim of an argument. The card's run shows the claim, and each attack replays that run with other rules.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ProofStep {
     pub claim: Phrase,
     /// The names of the clauses and properties from which the claim follows.
@@ -24,7 +23,6 @@ pub struct ProofStep {
 
 /// A change that readers can try against a [`ProofStep`].
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Attack {
     pub line: u32,
     pub config: Config,
@@ -36,7 +34,6 @@ pub struct Attack {
 
 /// A picture in which readers try to build what Raft rules out.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Puzzle {
     pub kind: PuzzleKind,
     pub ask: Phrase,

@@ -43,7 +43,6 @@ impl Lesson {
         self.cards.iter().any(Card::is_handed_in)
     }
 
-    #[doc(hidden)]
     pub fn experiments(&self) -> impl Iterator<Item = &Card> {
         self.cards.iter().filter(|card| card.task.is_experiment())
     }
@@ -88,18 +87,13 @@ pub struct Card {
     /// `true` if `text` is one sentence of a story. The task is then to look.
     pub is_caption: bool,
     /// `true` for a task in which time moves only with *Step*.
-    #[doc(hidden)]
     pub is_challenge: bool,
     /// The goals that a challenge accepts besides that of its task.
-    #[doc(hidden)]
     pub other_goals: Vec<Expectation>,
     /// The shortest known solution of a challenge. Empty if that is the task's own.
-    #[doc(hidden)]
     pub shortest: Vec<Step>,
     /// Explains the right answer of a question. Unlike `why`, it stays in the students' copy.
-    #[doc(hidden)]
     pub reason: Phrase,
-    #[doc(hidden)]
     pub in_figure: CaptionInFigure,
     pub text: Phrase,
     pub task: Task,
@@ -114,7 +108,6 @@ pub struct Card {
 
 /// The keys of a card that only the figures of a chapter use.
 #[derive(Clone, Copy, Default, Debug)]
-#[doc(hidden)]
 pub struct CaptionInFigure {
     /// `None` if both sides of the switch have the caption.
     pub side: Option<RuleSwitch>,
@@ -123,7 +116,6 @@ pub struct CaptionInFigure {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum RuleSwitch {
     With,
     Without,
@@ -156,13 +148,11 @@ impl Card {
     }
 
     /// `true` if the lecturer gets the student's work on this card.
-    #[doc(hidden)]
     pub fn is_handed_in(&self) -> bool {
         self.is_graded() || self.task.is_experiment()
     }
 
     /// Any one of these solves the task. Empty for other cards.
-    #[doc(hidden)]
     pub fn goals(&self) -> Vec<Expectation> {
         let Task::Do { goal, .. } = &self.task else {
             return Vec::new();
@@ -256,7 +246,6 @@ pub enum Task {
     /// Readers handle a picture, which takes the place of the run.
     Puzzle(Puzzle),
     /// Students follow steps in the lab, keep moments of the run, and answer in their own words. Nothing is graded.
-    #[doc(hidden)]
     Experiment {
         /// One step on each line.
         steps: Phrase,
@@ -292,7 +281,6 @@ impl Task {
         }
     }
 
-    #[doc(hidden)]
     pub const fn is_experiment(&self) -> bool {
         matches!(self, Self::Experiment { .. })
     }

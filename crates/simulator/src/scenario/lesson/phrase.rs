@@ -63,7 +63,6 @@ impl Phrase {
         Self(texts, in_course)
     }
 
-    #[doc(hidden)]
     pub fn english(text: &str, context: &str) -> Self {
         let texts = Lang::ALL.map(|lang| (lang == Lang::English).then(|| text.into()));
         Self::new(texts, context)

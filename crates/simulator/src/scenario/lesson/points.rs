@@ -21,7 +21,6 @@ impl Points {
     }
 
     /// Reads the text of a field, by the rules of every number field. The error is a message for the user.
-    #[doc(hidden)]
     pub fn read_typed(text: &str, lang: Lang) -> Result<Self, String> {
         Self::read_up_to(text, 1e6, lang)
     }
@@ -39,13 +38,11 @@ impl Points {
     }
 
     /// Like [`Self::read_typed`], without the message.
-    #[doc(hidden)]
     pub fn of_typed(text: &str) -> Option<Self> {
         Self::read_typed(text, Lang::English).ok()
     }
 
     /// Like [`Self::of_typed`], for a field that ends at `most`.
-    #[doc(hidden)]
     pub fn of_typed_up_to(text: &str, most: Self) -> Option<Self> {
         // A slightly higher number still rounds to `most`.
         let limit = (most.0 + 1) as f64 / 100.0;

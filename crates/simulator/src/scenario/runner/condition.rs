@@ -19,7 +19,6 @@ pub type ConditionOutcome = (bool, Time);
 
 impl TimedCondition {
     /// The condition of an expectation that counts from `now`.
-    #[doc(hidden)]
     pub fn of(expectation: &Expectation, now: Time) -> Self {
         Self {
             deadline: now + expectation.within.unwrap_or_default(),
@@ -39,7 +38,6 @@ impl TimedCondition {
     }
 
     /// The outcome that is certain when time reaches `now`, before any event of that time.
-    #[doc(hidden)]
     pub fn pass(&self, now: Time) -> Option<ConditionOutcome> {
         match self.since {
             Some(since) => Some((true, since + self.lasts)).filter(|&(_, at)| at < now),
@@ -48,7 +46,6 @@ impl TimedCondition {
     }
 
     /// Takes in the state of the world after an event at `now`. Returns the outcome if it is certain.
-    #[doc(hidden)]
     pub fn see(&mut self, is_true: bool, now: Time) -> Option<ConditionOutcome> {
         if is_true {
             let since = *self.since.get_or_insert(now);

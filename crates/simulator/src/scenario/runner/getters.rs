@@ -50,13 +50,11 @@ impl Run {
         &self.narration
     }
 
-    #[doc(hidden)]
     pub const fn hops(&self) -> &Hops {
         &self.hops
     }
 
     /// The headline for the present `situation`, with what came of the last action.
-    #[doc(hidden)]
     pub fn resting_headline(&self, situation: Situation) -> RestingHeadline {
         let steps = &self.scenario.steps[..self.steps_taken()];
         let last_cut = steps.iter().rfind(|step| step.verb.cuts_network());
@@ -69,32 +67,27 @@ impl Run {
     }
 
     /// The fates of the user's writes, the oldest first. Empty in a run without Raft's guarantees, and under a load.
-    #[doc(hidden)]
     pub fn write_fates(&self) -> Vec<(WriteFate, NamedWrite)> {
         NamedWrite::with_fates(self.observers())
     }
 
     /// The oldest write that gets no result until somebody presses *Retry*.
-    #[doc(hidden)]
     pub fn write_to_retry(&self) -> Option<u64> {
         let mut open = self.world.open_requests();
         open.find(|&request| needs_retry(request, &self.world))
     }
 
     /// The time of the last press on *Retry* for one of the user's requests.
-    #[doc(hidden)]
     pub fn last_retry(&self, request: u64) -> Option<Time> {
         let retry = self.observers().chronicle.last_retry(request)?;
         Some(retry.at)
     }
 
-    #[doc(hidden)]
     pub fn leader_losses(&self) -> LeaderLosses {
         self.observers().chronicle.leadership.losses
     }
 
     /// `true` if the next tick is an event of this very instant.
-    #[doc(hidden)]
     pub fn is_event_due(&self) -> bool {
         let now = self.world.now();
         let step = self.scenario.steps.get(self.next_step);
@@ -109,13 +102,11 @@ impl Run {
     }
 
     /// Answers *Why?* for a click, or for the headline of the last event.
-    #[doc(hidden)]
     pub fn answer(&self, target: impl Into<WhyTarget>) -> Reasoning {
         Reasoning::of(&target.into(), self.observers(), &self.narration)
     }
 
     /// The run at the event with this number. It must not be past that event.
-    #[doc(hidden)]
     #[must_use]
     pub fn at_event(mut self, event: u64) -> Self {
         self.extend();
@@ -124,7 +115,6 @@ impl Run {
     }
 
     /// Tells what became of an operation; `None` if a long load has displaced its record.
-    #[doc(hidden)]
     pub fn request_standing(&self, operation: u64) -> Option<RequestStanding> {
         let mut standing = RequestStanding::of(operation, self.observers())?;
         // A loss that was told stays one, also when the leader that showed it is gone.
@@ -139,7 +129,6 @@ impl Run {
     }
 
     /// `true` if a step could not be done. The other failures are expectations.
-    #[doc(hidden)]
     pub const fn has_impossible_step(&self) -> bool {
         self.has_impossible_step
     }
@@ -170,7 +159,6 @@ impl Run {
     }
 
     /// `true` if the script has a step that the run has not taken.
-    #[doc(hidden)]
     pub fn has_later_steps(&self) -> bool {
         self.next_step < self.script().steps.len()
     }
@@ -181,7 +169,6 @@ impl Run {
     }
 
     /// The roles just before the last step that was no expectation.
-    #[doc(hidden)]
     pub const fn roles_of_step(&self) -> RoleHolders {
         self.roles_of_step
     }

@@ -27,7 +27,6 @@ impl Run {
     }
 
     /// Like [`Self::watch_goal`], but any one of the goals is enough. The first says how long it must last.
-    #[doc(hidden)]
     pub fn watch_any_goal(&mut self, from: Time, goals: &[Expectation]) {
         let Some(first) = goals.first() else { return };
         let patient = Expectation {
@@ -43,7 +42,6 @@ impl Run {
     }
 
     /// The goals for which the run watches.
-    #[doc(hidden)]
     pub fn goals(&self) -> &[Expectation] {
         self.goal.as_ref().map_or(&[], |goal| &goal.alternatives)
     }

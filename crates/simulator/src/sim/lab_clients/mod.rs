@@ -141,7 +141,6 @@ impl LabClients {
     }
 }
 
-#[doc(hidden)]
 impl World {
     /// In the order of their letters.
     pub fn lab_clients(&self) -> impl Iterator<Item = &LabClient> {

@@ -121,7 +121,6 @@ impl World {
     }
 
     /// The last index in the snapshot of a recorded node. Its replayed log keeps these entries, for the safety checks.
-    #[doc(hidden)]
     pub fn recorded_snapshot(&self, id: NodeId) -> Option<LogIndex> {
         Some(self.replay.as_ref()?.nodes.get(id.index())?.snapshot)
     }

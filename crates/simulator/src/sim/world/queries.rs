@@ -119,7 +119,6 @@ impl World {
     }
 
     /// `false` if the link is cut, or loses every message.
-    #[doc(hidden)]
     pub fn delivers(&self, from: NodeId, to: NodeId) -> bool {
         self.carries(from, to) && self.link(from, to).loss.numerator() < Probability::ONE
     }
@@ -195,7 +194,6 @@ impl World {
     }
 
     /// `true` while no server starts an election by itself.
-    #[doc(hidden)]
     pub const fn has_manual_timeouts(&self) -> bool {
         self.manual_timeouts
     }
@@ -205,7 +203,6 @@ impl World {
     }
 
     /// `true` if events come too often for a person to follow each.
-    #[doc(hidden)]
     pub fn is_hectic(&self) -> bool {
         self.under_load() || self.in_chaos()
     }
