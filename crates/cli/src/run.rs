@@ -376,7 +376,7 @@ fn caveats(run: &Run) -> String {
     if StartFlaw::of(&run.scenario().config).is_some() {
         text += "; the starting state cannot occur in Raft";
     }
-    if let Some(why) = run.monitor().liveness_caveat() {
+    if let Some(why) = run.monitor().liveness_exemption() {
         text += &format!("; liveness not judged: {why}");
     }
     match run.monitor().linearizability() {

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use flotilla_course::{
-    COURSE, CardMoment, LessonSeries, PATH, Part, Recaps, all_lessons, feedback, open,
-    reached, replacement, solve,
+    COURSE, CardMoment, LessonSeries, PATH, Part, Recaps, all_lessons, feedback, open, reached,
+    replacement, solve,
 };
 use flotilla_raft::{LogIndex, Span};
 use flotilla_simulator::scenario::lesson::Task;

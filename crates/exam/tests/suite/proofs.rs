@@ -35,7 +35,7 @@ fn passed(proof: &Scenario) -> Run {
     run.run_to_end();
     let (failures, violations) = (run.failures(), run.monitor().violations());
     assert!(run.is_ok(), "{failures:?} {violations:?} in {text}");
-    assert_eq!(run.monitor().unhealthy(), None, "{text}");
+    assert_eq!(run.monitor().liveness_exemption(), None, "{text}");
     run
 }
 

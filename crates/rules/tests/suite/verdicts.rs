@@ -52,7 +52,7 @@ pub fn assert_shows(demonstration: &Demonstration, verdict: RuleVerdict, policy:
         let mut twin = Run::new(demonstration.twin.scenario.clone(), seed);
         twin.run_to_end();
         assert_eq!(
-            twin.monitor().unhealthy(),
+            twin.monitor().liveness_exemption(),
             None,
             "the twin's liveness is judged\n{text}"
         );

@@ -200,7 +200,7 @@ mod tests {
         for seed in 1..=100 {
             let run = Hunt::default().run(seed);
             assert!(run.has_ended(), "seed {seed}");
-            if run.monitor().unhealthy().is_none() {
+            if run.monitor().liveness_exemption().is_none() {
                 let members = run.world().configuration().members();
                 let off = run.world().servers().iter().filter(|server| !runs(server));
                 let off: NodeSet = off.map(Server::id).collect();

@@ -1,7 +1,5 @@
 //! The faults and settings with which Raft does not promise that a cluster works, in all languages.
 
-use std::fmt;
-
 use flotilla_raft::{NodeId, Span};
 use flotilla_text::i18n::catalogue;
 
@@ -29,31 +27,6 @@ catalogue! {
         FarClients(patience: Span, answer: Span): "the proxy waits {patience} for a reply, but a reply can take {answer}";
         ShortSessions(timeout: Span, answer: Span): "a session expires after {timeout}, and a reply can take {answer}";
         ManualTimeouts: "servers time out only by hand";
-    }
-}
-
-/// Every reason why liveness is not judged. [`LivenessExemption`] is released, and cannot get further variants.
-#[derive(Clone, PartialEq, Debug)]
-pub(super) enum NotJudged {
-    Exempt(LivenessExemption),
-    /// The cluster fails while this removed server runs, and works without removed servers.
-    Disrupted(NodeId),
-}
-
-impl From<LivenessExemption> for NotJudged {
-    fn from(exemption: LivenessExemption) -> Self {
-        Self::Exempt(exemption)
-    }
-}
-
-impl fmt::Display for NotJudged {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Exempt(exemption) => write!(f, "{exemption}"),
-            Self::Disrupted(server) => write!(
-                f,
-                "{server} does not know that it was removed, and its elections disrupt the others (dissertation §4.2.3)"
-            ),
-        }
+        Disrupted(server: NodeId): "{server} does not know that it was removed, and its elections disrupt the others (dissertation §4.2.3)";
     }
 }

@@ -10,7 +10,7 @@ use flotilla_raft::{LogIndex, Node, NodeId, NodeSet, Rule, Span, Time};
 use promise::servers;
 
 use super::detail::Detail;
-use super::exemption::{LivenessExemption, NotJudged};
+use super::exemption::LivenessExemption;
 use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{Action, ActionError, Happening, Outcome, Server, World};
 
@@ -24,12 +24,12 @@ const FRESH: &str = "fresh write at the end of the run";
 ///
 /// # Errors
 /// The reason why Raft promises nothing for this cluster.
-pub(super) fn judge(world: &World, is_safe: bool) -> Result<Option<Detail>, NotJudged> {
+pub(super) fn judge(world: &World, is_safe: bool) -> Result<Option<Detail>, LivenessExemption> {
     let patience = promise::longest_timeout(world) * PATIENCE_ELECTION_TIMEOUTS;
     let mut trial = LivenessProbe::new(world, patience)?;
     // A majority is enough only because it has every committed entry.
     if !is_safe && !promise::is_whole(world) {
-        return Err(LivenessExemption::Unsafe.into());
+        return Err(LivenessExemption::Unsafe);
     }
     let Err(wrong) = trial.run() else {
         return Ok(None);
@@ -37,7 +37,7 @@ pub(super) fn judge(world: &World, is_safe: bool) -> Result<Option<Detail>, NotJ
     // A membership change that was under way may have made the cluster depend on a server that is away.
     promise::working_side(&trial.world)?;
     match trial.disruptive_server() {
-        Some(server) => Err(NotJudged::Disrupted(server)),
+        Some(server) => Err(LivenessExemption::Disrupted(server)),
         None => Ok(Some(wrong)),
     }
 }

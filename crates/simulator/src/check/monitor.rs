@@ -7,7 +7,7 @@ use super::certificate::CertificateCheck;
 use super::committed::CommittedEntries;
 use super::detail::Detail;
 use super::effects::{AppliedEntry, ExactlyOnceCheck};
-use super::exemption::{LivenessExemption, NotJudged};
+use super::exemption::LivenessExemption;
 use super::history::LogHistory;
 use super::indices::IndexCheck;
 use super::linearizability::{ClientHistory, Linearizability};
@@ -42,7 +42,7 @@ pub struct Monitor {
     /// The kinds of data that a trace of a real cluster recorded; `None` for a simulated run.
     coverage: Option<Coverage>,
     /// The reason why liveness was not judged at the end of the run.
-    unhealthy: Option<NotJudged>,
+    liveness_exemption: Option<LivenessExemption>,
     has_ended: bool,
 }
 
@@ -66,7 +66,7 @@ impl Monitor {
             uncertain: None,
             disputed: Vec::new(),
             coverage: world.coverage(),
-            unhealthy: None,
+            liveness_exemption: None,
             has_ended: false,
         };
         monitor
@@ -173,7 +173,7 @@ impl Monitor {
         if let Ok(Some(wrong)) = &verdict {
             findings.add(Property::Liveness, wrong.clone());
         }
-        self.unhealthy = verdict.err();
+        self.liveness_exemption = verdict.err();
         self.has_ended = true;
         self.take(world, findings)
     }
@@ -226,22 +226,13 @@ impl Monitor {
                         .iter()
                         .any(|violation| violation.property == property)
             }
-            None => property != Property::Liveness || self.unhealthy.is_none(),
+            None => property != Property::Liveness || self.liveness_exemption.is_none(),
         }
     }
 
-    /// The reason why liveness was not judged at the end of the run. It is also `None` if a removed server has disrupted
-    /// the cluster; [`Self::not_judged`] covers that case, too.
-    pub const fn unhealthy(&self) -> Option<&LivenessExemption> {
-        match &self.unhealthy {
-            Some(NotJudged::Exempt(exemption)) => Some(exemption),
-            Some(NotJudged::Disrupted(_)) | None => None,
-        }
-    }
-
-    /// Any reason why liveness was not judged, in English.
-    pub fn liveness_caveat(&self) -> Option<String> {
-        self.unhealthy.as_ref().map(ToString::to_string)
+    /// The reason why liveness was not judged at the end of the run.
+    pub const fn liveness_exemption(&self) -> Option<&LivenessExemption> {
+        self.liveness_exemption.as_ref()
     }
 
     /// Linearizability is no safety property: with `reads = "local"`, the user asks for stale answers.

@@ -141,7 +141,7 @@ impl Report {
                 .map(|violation| ViolationReport::new(violation, violation.detail.to_string()))
                 .collect(),
             not_judged: run.monitor().not_judged().map(Property::name).collect(),
-            unhealthy: run.monitor().liveness_caveat(),
+            unhealthy: run.monitor().liveness_exemption().map(ToString::to_string),
             cut_short: run
                 .cut_short()
                 .map(|(activity, _)| activity.name())

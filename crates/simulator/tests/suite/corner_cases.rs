@@ -59,7 +59,7 @@ fn report_names_the_disruptive_server() {
 fn harmless_removed_server_leaves_liveness_judged() {
     let run = ended(&REMOVED_SERVER.replace("fast_backup = false", "fast_backup = true"));
     assert!(run.is_ok());
-    assert_eq!(run.monitor().liveness_caveat(), None);
+    assert_eq!(run.monitor().liveness_exemption(), None);
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn removed_server_does_not_excuse_a_wrong_rule() {
         "fast_backup = false",
         "fast_backup = false, mutant = 'skip-no-op'",
     ));
-    assert_eq!(run.monitor().liveness_caveat(), None);
+    assert_eq!(run.monitor().liveness_exemption(), None);
     assert!(!run.monitor().is_safe());
 }
 

@@ -73,7 +73,7 @@ fn correct_rule_is_safe_with_every_seed() {
             assert_eq!(linearizable(&run), Some(true), "{title}");
             // Liveness is only judged in a healthy cluster, so make sure that it was judged.
             if broken_guarantee(mutant) == Guarantee::Property(Property::Liveness) {
-                assert_eq!(run.monitor().unhealthy(), None, "{title}");
+                assert_eq!(run.monitor().liveness_exemption(), None, "{title}");
             }
         }
     }

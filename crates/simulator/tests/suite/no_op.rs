@@ -19,7 +19,7 @@ fn setting_acts_like_the_wrong_rule_but_is_live() {
     assert_eq!(basic.world().digest(), wrong.world().digest());
     assert!(!wrong.monitor().is_safe());
     assert_eq!(basic.monitor().violations(), []);
-    assert_eq!(basic.monitor().unhealthy(), None);
+    assert_eq!(basic.monitor().liveness_exemption(), None);
 }
 
 #[test]
@@ -32,5 +32,5 @@ fn leader_after_the_end_gets_a_write() {
     "#));
     assert_eq!(run.failures(), []);
     assert_eq!(run.monitor().violations(), []);
-    assert_eq!(run.monitor().unhealthy(), None);
+    assert_eq!(run.monitor().liveness_exemption(), None);
 }

@@ -115,7 +115,7 @@ fn many_runs_change_members_and_promise_liveness() {
     for run in first_runs() {
         let world = run.world();
         changed += u32::from(world.configuration().voters() != world.config().nodes);
-        promised += u32::from(judged(&run).liveness_caveat().is_none());
+        promised += u32::from(judged(&run).liveness_exemption().is_none());
     }
     assert!(changed >= 20 && promised >= 40, "{changed}, {promised}");
 }
@@ -214,7 +214,7 @@ fn check_properties(run: &Run) -> bool {
         }
         fail(run, &violation.detail.to_string());
     }
-    monitor.liveness_caveat().is_none()
+    monitor.liveness_exemption().is_none()
 }
 
 /// Excuses a known limit: without `fast_backup`, a leader may still be lowering a `nextIndex` seconds after the faults.

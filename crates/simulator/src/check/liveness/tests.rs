@@ -131,7 +131,7 @@ fn majority_must_progress_alone() {
         assert_eq!(judge(&right, true), Ok(None), "{steps:?}");
         assert_eq!(
             judge(&right, false),
-            Err(LivenessExemption::Unsafe.into()),
+            Err(LivenessExemption::Unsafe),
             "{steps:?}"
         );
         let wrong = led_by_s1(needs_all, steps);
@@ -188,10 +188,7 @@ fn slow_network_is_not_judged() {
     };
     act(&mut slow, Action::Network(change));
     let verdict = judge(&slow, true);
-    assert!(matches!(
-        verdict,
-        Err(NotJudged::Exempt(LivenessExemption::SlowElections(..)))
-    ));
+    assert!(matches!(verdict, Err(LivenessExemption::SlowElections(..))));
 }
 
 #[test]
