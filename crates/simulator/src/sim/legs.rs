@@ -65,6 +65,12 @@ pub struct Leg {
     pub arrives: Time,
     /// The event that sent the leg.
     pub cause: EventId,
+    /// The session in which an attempt left. In a later one, no server would recognise it as a retry.
+    pub(super) session: Option<Time>,
+    /// The server has recognised a retry, and repeats its reply.
+    pub is_repeated: bool,
+    /// Its client has taken the attempt back from a closed connection.
+    pub(super) is_withdrawn: bool,
 }
 
 impl Leg {
@@ -102,23 +108,12 @@ impl Leg {
     }
 }
 
-/// The content of a leg for which the released [`Leg`] has no field.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(super) struct LegHeader {
-    /// The session in which an attempt left. In a later one, no server would recognise it as a retry.
-    pub(super) session: Option<Time>,
-    /// The server has recognised a retry, and repeats its reply.
-    pub(super) is_repeated: bool,
-    /// Its client has taken the attempt back from a closed connection.
-    pub(super) is_withdrawn: bool,
-}
-
 /// The legs under way.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Legs {
     random: Stream,
     /// In order of their ids.
-    legs: Vec<(Leg, LegHeader)>,
+    legs: Vec<Leg>,
     sent: u64,
 }
 
@@ -132,26 +127,22 @@ impl Legs {
     }
 
     /// Sends a leg; returns its id and its arrival time.
-    pub(super) fn send(&mut self, leg: Leg, header: LegHeader, latency: SpanRange) -> (u64, Time) {
+    pub(super) fn send(&mut self, leg: Leg, latency: SpanRange) -> (u64, Time) {
         self.sent += 1;
         let id = self.sent;
         let arrives = leg.sent + self.random.span(latency);
-        self.legs.push((Leg { id, arrives, ..leg }, header));
+        self.legs.push(Leg { id, arrives, ..leg });
         (id, arrives)
     }
 
-    pub(super) fn take(&mut self, id: u64) -> Option<(Leg, LegHeader)> {
+    pub(super) fn take(&mut self, id: u64) -> Option<Leg> {
         Some(self.legs.remove(self.place(id)?))
-    }
-
-    pub(super) fn header(&self, id: u64) -> Option<LegHeader> {
-        Some(self.legs[self.place(id)?].1)
     }
 
     /// Marks the attempts of an operation that have not reached their server.
     pub(super) fn withdraw(&mut self, operation: u64) {
-        for (leg, header) in &mut self.legs {
-            header.is_withdrawn |= leg.operation == operation && leg.load == LegLoad::Request;
+        for leg in &mut self.legs {
+            leg.is_withdrawn |= leg.operation == operation && leg.load == LegLoad::Request;
         }
     }
 
@@ -160,11 +151,11 @@ impl Legs {
     }
 
     fn place(&self, id: u64) -> Option<usize> {
-        self.legs.binary_search_by(|(leg, _)| leg.id.cmp(&id)).ok()
+        self.legs.binary_search_by(|leg| leg.id.cmp(&id)).ok()
     }
 
     pub(super) fn to_node(&self, id: u64) -> Option<NodeId> {
-        match self.legs[self.place(id)?].0.to {
+        match self.legs[self.place(id)?].to {
             LegEnd::Node(node) => Some(node),
             LegEnd::Client | LegEnd::Proxy => None,
         }
@@ -176,6 +167,6 @@ impl Legs {
     }
 
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &Leg> {
-        self.legs.iter().map(|(leg, _)| leg)
+        self.legs.iter()
     }
 }

@@ -7,7 +7,7 @@ use flotilla_raft::{Input, NodeId, NodeSet, Refusal, RequestId, Span, Time};
 use super::client::{OperationFailure, Outcome};
 use super::config::{ReadMode, SpanRange};
 use super::event::{Happening, OperationStep};
-use super::legs::{Leg, LegEnd, LegHeader, LegLoad, OperationAnswer};
+use super::legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 use super::proxy::ProxyDecision;
 use super::queue::Trigger;
 use super::world::World;
@@ -226,18 +226,18 @@ impl World {
 
     /// Sends an attempt that has no deadline.
     pub(super) fn try_node(&mut self, operation: u64, from: LegEnd, node: NodeId, attempt: u32) {
-        let header = self.begin_attempt(operation, node);
-        let leg = self.new_leg(
-            operation,
-            attempt,
-            (from, LegEnd::Node(node)),
-            LegLoad::Request,
-        );
-        self.dispatch(leg, header);
+        let leg = self.begin_attempt(operation, from, node, attempt);
+        self.dispatch(leg);
     }
 
-    /// Counts an attempt, and returns the header with which it leaves.
-    pub(super) fn begin_attempt(&mut self, operation: u64, node: NodeId) -> LegHeader {
+    /// Counts an attempt, and returns its leg.
+    pub(super) fn begin_attempt(
+        &mut self,
+        operation: u64,
+        from: LegEnd,
+        node: NodeId,
+        attempt: u32,
+    ) -> Leg {
         let record = self.clients.record_mut(operation);
         record.asked_of = Some(node);
         record.tries += 1;
@@ -247,9 +247,11 @@ impl World {
             attempt: record.tries,
         };
         self.operation_step(operation, step);
-        LegHeader {
+
+        let ends = (from, LegEnd::Node(node));
+        Leg {
             session: self.clients.session(client),
-            ..LegHeader::default()
+            ..self.new_leg(operation, attempt, ends, LegLoad::Request)
         }
     }
 
@@ -267,7 +269,7 @@ impl World {
         request.0 >> ATTEMPT_BITS
     }
 
-    fn node_hears(&mut self, leg: &Leg, session: Option<Time>, node: NodeId) {
+    fn node_hears(&mut self, leg: &Leg, node: NodeId) {
         let number = leg.operation;
         if !self.servers[node].is_up() {
             let refused = OperationAnswer::ConnectionRefused;
@@ -300,7 +302,9 @@ impl World {
                 let operation = record.operation.clone();
                 let command = Command {
                     session: Some((client, record.sequence)),
-                    opened: session.unwrap_or_else(|| self.clients.first_session(client, self.now)),
+                    opened: leg
+                        .session
+                        .unwrap_or_else(|| self.clients.first_session(client, self.now)),
                     stamp: self.servers[node].clock.shows(self.now),
                     retry_of: None,
                     operation,
@@ -342,7 +346,7 @@ impl World {
         };
         self.operation_step(number, step);
         let leg = self.reply_leg(node, number, attempt, answer);
-        self.dispatch(leg, LegHeader::default());
+        self.dispatch(leg);
     }
 
     /// Sends a node's answer to the sender of the request.
@@ -353,7 +357,7 @@ impl World {
             attempt_of(request),
             answer,
         );
-        self.dispatch(leg, LegHeader::default());
+        self.dispatch(leg);
     }
 
     /// The same for the result of a command. A duplicate has changed nothing.
@@ -364,17 +368,14 @@ impl World {
         result: Result<Response, SessionExpired>,
         is_duplicate: bool,
     ) {
-        let header = LegHeader {
-            is_repeated: is_duplicate && result.is_ok(),
-            ..LegHeader::default()
-        };
+        let is_repeated = is_duplicate && result.is_ok();
         let leg = self.reply_leg(
             node,
             Self::operation_of(request),
             attempt_of(request),
             result.into(),
         );
-        self.dispatch(leg, header);
+        self.dispatch(Leg { is_repeated, ..leg });
     }
 
     fn reply_leg(&self, node: NodeId, number: u64, attempt: u32, answer: OperationAnswer) -> Leg {
@@ -400,19 +401,19 @@ const fn attempt_of(request: RequestId) -> u32 {
 /// The legs between clients, proxy and nodes.
 impl World {
     pub(super) fn leg_due(&mut self, id: u64) {
-        let Some((leg, header)) = self.legs.take(id) else {
+        let Some(leg) = self.legs.take(id) else {
             return;
         };
         if leg.to == LegEnd::Client
             && let Some(trail) = self.trail(leg.operation)
         {
-            return self.reply_due(trail.beside, leg, header);
+            return self.reply_due(trail.beside, leg);
         }
 
         self.ended_legs.push(leg.clone());
         match (leg.to, leg.load.clone()) {
-            (LegEnd::Node(node), _) if self.would_overtake(&leg, header, node) => {}
-            (LegEnd::Node(node), _) => self.node_hears(&leg, header.session, node),
+            (LegEnd::Node(node), _) if self.would_overtake(&leg, node) => {}
+            (LegEnd::Node(node), _) => self.node_hears(&leg, node),
             (LegEnd::Proxy, LegLoad::Request) => self.proxy_accepts(leg.operation),
             (LegEnd::Proxy, LegLoad::Answer { answer, by }) => {
                 self.proxy_hears(leg, answer, by.expect("only nodes answer the proxy"));
@@ -437,7 +438,7 @@ impl World {
 
     /// A paused node crashed: the leg that waited for it is lost.
     pub(super) fn lose_leg(&mut self, id: u64) {
-        if let Some((leg, _)) = self.legs.take(id)
+        if let Some(leg) = self.legs.take(id)
             && let LegEnd::Node(node) = leg.to
         {
             if leg.from == LegEnd::Client || !self.proxy.config.detect_down {
@@ -449,11 +450,11 @@ impl World {
 
     fn send_leg(&mut self, operation: u64, attempt: u32, ends: (LegEnd, LegEnd), load: LegLoad) {
         let leg = self.new_leg(operation, attempt, ends, load);
-        self.dispatch(leg, LegHeader::default());
+        self.dispatch(leg);
     }
 
     /// The leg gets its id and its time of arrival when it is sent.
-    pub(super) const fn new_leg(
+    const fn new_leg(
         &self,
         operation: u64,
         attempt: u32,
@@ -470,13 +471,16 @@ impl World {
             sent: self.now,
             arrives: self.now,
             cause: self.event(),
+            session: None,
+            is_repeated: false,
+            is_withdrawn: false,
         }
     }
 
-    fn dispatch(&mut self, leg: Leg, header: LegHeader) {
+    fn dispatch(&mut self, leg: Leg) {
         let operation = leg.operation;
         if self.trail(operation).is_some() {
-            return self.send_on_connection(leg, header, false);
+            return self.send_on_connection(leg, false);
         }
 
         let latency = match (leg.from, leg.to) {
@@ -496,7 +500,7 @@ impl World {
             _ => self.proxy.config.latency,
         };
 
-        let (id, arrives) = self.legs.send(leg, header, latency);
+        let (id, arrives) = self.legs.send(leg, latency);
         self.schedule(arrives, Trigger::Leg(id));
     }
 

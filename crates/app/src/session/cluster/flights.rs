@@ -185,9 +185,7 @@ fn client_reply(leg: &sim::Leg, world: &World) -> Option<ClientReply> {
     };
 
     Some(match *answer {
-        OperationAnswer::Response(Response::Done) if world.says_already_saved(leg) => {
-            ClientReply::AlreadySaved
-        }
+        OperationAnswer::Response(Response::Done) if leg.is_repeated => ClientReply::AlreadySaved,
         OperationAnswer::Response(Response::Done) => ClientReply::Saved,
         OperationAnswer::Response(Response::Value(Some(ref value))) if !value.is_empty() => {
             let key = world.operation(leg.operation)?.operation.key();

@@ -6,7 +6,6 @@
 use flotilla_raft::{NodeId, Span, Time};
 
 use super::ClientEvent;
-use crate::sim::legs::LegHeader;
 use crate::sim::queue::Trigger;
 use crate::sim::{Leg, LegEnd, LossCause, Server, SpanRange, World};
 
@@ -22,12 +21,7 @@ impl World {
     }
 
     /// Only a leg between a client and its own server can be instant.
-    pub(in crate::sim) fn send_on_connection(
-        &mut self,
-        leg: Leg,
-        header: LegHeader,
-        is_instant: bool,
-    ) {
+    pub(in crate::sim) fn send_on_connection(&mut self, leg: Leg, is_instant: bool) {
         let (from, to) = self.link_of(&leg).expect("a lab's client is at one end");
         let (least, latency) = if from != to {
             let range = self.network.conditions(from, to).latency;
@@ -52,10 +46,10 @@ impl World {
 
         let (id, _) = self
             .legs
-            .send(leg, header, SpanRange::exactly(arrives.since(self.now)));
+            .send(leg, SpanRange::exactly(arrives.since(self.now)));
         if from == to || self.delivers(from, to) {
             self.schedule(arrives, Trigger::Leg(id));
-        } else if let Some((leg, _)) = self.legs.take(id) {
+        } else if let Some(leg) = self.legs.take(id) {
             self.note_lost(leg, LossCause::Cut);
         }
     }
@@ -77,12 +71,7 @@ impl World {
 
     /// `true` if the server would accept a write although it has refused the one ahead of it. That refusal has closed the
     /// connection, so the server does not read this write. Its client sends it again behind the refused one.
-    pub(in crate::sim) fn would_overtake(
-        &self,
-        leg: &Leg,
-        header: LegHeader,
-        server: NodeId,
-    ) -> bool {
+    pub(in crate::sim) fn would_overtake(&self, leg: &Leg, server: NodeId) -> bool {
         let Some(client) = self.lab_client_of(leg.operation) else {
             return false;
         };
@@ -93,15 +82,15 @@ impl World {
         };
 
         takes_writes(&self.servers[server])
-            && (header.is_withdrawn || client.follows_refused(leg.operation, is_refused))
+            && (leg.is_withdrawn || client.follows_refused(leg.operation, is_refused))
     }
 
-    pub(in crate::sim) fn reply_due(&mut self, beside: NodeId, leg: Leg, header: LegHeader) {
+    pub(in crate::sim) fn reply_due(&mut self, beside: NodeId, leg: Leg) {
         let is_result = leg.has_result() && self.is_awaited(&leg);
         if is_result && std::mem::take(&mut self.lab_clients.at(beside).loses_reply) {
             return self.note_lost(leg, LossCause::Dropped);
         }
-        self.lab_client_hears(beside, &leg, header);
+        self.lab_client_hears(beside, &leg);
         self.ended_legs.push(leg);
     }
 
@@ -113,7 +102,7 @@ impl World {
             .iter()
             .filter(|leg| leg.arrives > self.now && self.link_of(leg).is_some_and(is_cut));
         for id in Vec::from_iter(on_link.map(|leg| leg.id)) {
-            if let Some((leg, _)) = self.legs.take(id) {
+            if let Some(leg) = self.legs.take(id) {
                 self.note_lost(leg, LossCause::Cut);
             }
         }

@@ -8,7 +8,6 @@ use super::client::{ClientEffect, Sought};
 use super::search::{ClientContext, first_pause};
 use super::{ClientEvent, ClientFinding, RequestTrail};
 use crate::sim::kv::{ClientId, Operation};
-use crate::sim::legs::LegHeader;
 use crate::sim::obstacle::Obstacle;
 use crate::sim::queue::Trigger;
 use crate::sim::{
@@ -134,7 +133,7 @@ impl World {
     }
 
     /// A reply arrives. Whatever the client sends next leaves in an event of its own.
-    pub(super) fn lab_client_hears(&mut self, beside: NodeId, leg: &Leg, header: LegHeader) {
+    pub(super) fn lab_client_hears(&mut self, beside: NodeId, leg: &Leg) {
         let (LegEnd::Node(by), LegLoad::Answer { answer, .. }) = (leg.from, &leg.load) else {
             unreachable!("a client gets only the replies of servers");
         };
@@ -146,7 +145,7 @@ impl World {
 
         match *answer {
             OperationAnswer::Response(_) => {
-                self.lab_clients.trail_mut(number).was_already_saved = header.is_repeated;
+                self.lab_clients.trail_mut(number).was_already_saved = leg.is_repeated;
                 self.client_hears(number, answer.clone(), Some(by));
             }
             OperationAnswer::Refused(refusal) => {
@@ -232,14 +231,8 @@ impl World {
         }
 
         self.clients.redirect(number, server);
-        let header = self.begin_attempt(number, server);
-        let leg = self.new_leg(
-            number,
-            attempt,
-            (LegEnd::Client, LegEnd::Node(server)),
-            LegLoad::Request,
-        );
-        self.send_on_connection(leg, header, is_instant);
+        let leg = self.begin_attempt(number, LegEnd::Client, server, attempt);
+        self.send_on_connection(leg, is_instant);
     }
 
     fn carry_out_client_effects(&mut self, beside: NodeId) {

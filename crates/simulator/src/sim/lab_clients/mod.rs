@@ -259,13 +259,6 @@ impl World {
             .is_some_and(|placed| placed.loses_reply)
     }
 
-    /// `true` for a reply under way whose server has recognised a retry.
-    pub fn says_already_saved(&self, leg: &Leg) -> bool {
-        self.legs
-            .header(leg.id)
-            .is_some_and(|header| header.is_repeated)
-    }
-
     /// `true` if a client beside the one server can connect to the machine of the other.
     pub fn connects(&self, beside: NodeId, server: NodeId) -> bool {
         beside == server || self.delivers(beside, server) && self.delivers(server, beside)
