@@ -6,7 +6,7 @@
 use flotilla_raft::{AppendResult, Body, HardState, LogIndex, NodeId, Rule, VoteRefusal};
 use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::why::Say;
-use flotilla_simulator::sim::{AddedEvent, Happening, MessageHead, MessageSummary, Server, World};
+use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, Server, World};
 use flotilla_text::i18n::{Lang, catalogue, say};
 
 // Of two verbs in one event, the later one in this list tells more.
@@ -112,15 +112,6 @@ impl Deed {
             };
             if id == server.id() {
                 deeds.push(deed(verb, Some(happening.clone())));
-            }
-        }
-
-        for event in world.added_events() {
-            match event {
-                // A client or a step does these, and no server.
-                AddedEvent::Client(_)
-                | AddedEvent::WillLoseReply(_)
-                | AddedEvent::TimeoutChosen(..) => {}
             }
         }
 

@@ -3,7 +3,7 @@
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Rule, Time};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::Operation;
-use flotilla_simulator::sim::{AddedEvent, Happening, OperationStep, Server, World};
+use flotilla_simulator::sim::{Happening, OperationStep, Server, World};
 
 /// At this number, the older half of the incidents is dropped.
 const KEPT_MAX: usize = 1 << 12;
@@ -109,10 +109,10 @@ pub(super) fn record(incidents: &mut Vec<Incident>, run: &Run, is_step: bool) {
                     kinds.extend(member_changes(before, configuration));
                 }
             }
+            Happening::WillLoseReply(_) => kinds.push(IncidentKind::LoseReply),
             _ => kinds.extend(server_fault(happening)),
         }
     }
-    kinds.extend(world.added_events().iter().filter_map(added_fault));
 
     let is_cut = if of_links.is_some() {
         has_cut(world)
@@ -153,13 +153,6 @@ fn server_fault(happening: &Happening) -> Option<IncidentKind> {
         _ => return None,
     };
     Some(IncidentKind::Server(fault, server))
-}
-
-const fn added_fault(event: &AddedEvent) -> Option<IncidentKind> {
-    match event {
-        AddedEvent::WillLoseReply(_) => Some(IncidentKind::LoseReply),
-        AddedEvent::Client(_) | AddedEvent::TimeoutChosen(..) => None,
-    }
 }
 
 fn configuration_before(index: LogIndex, server: &Server, world: &World) -> Configuration {

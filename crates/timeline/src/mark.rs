@@ -3,7 +3,7 @@
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Rule, Time};
 use flotilla_simulator::metrics::FigureLine;
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{AddedEvent, Happening, OperationStep, Server, Site};
+use flotilla_simulator::sim::{Happening, OperationStep, Server, Site};
 
 use super::spacetime::Sign;
 
@@ -196,16 +196,6 @@ pub(super) fn each_mark(run: &Run, before: Before, mut each: impl FnMut(MarkKind
             each(kind, marked_nodes(happening));
         }
     }
-    for event in run.world().added_events() {
-        match *event {
-            AddedEvent::TimeoutChosen(server, _) => {
-                each(MarkKind::Node, NodeSet::from_iter([server]))
-            }
-            AddedEvent::WillLoseReply(_) => each(MarkKind::Network, NodeSet::EMPTY),
-            // A lost message of a server has no mark either.
-            AddedEvent::Client(_) => {}
-        }
-    }
 }
 
 pub(super) fn all(run: &Run) -> NodeSet {
@@ -233,6 +223,7 @@ pub(super) fn appearance(happening: &Happening) -> (Sign, Option<MarkKind>) {
         Happening::Duplicated(_)
         | Happening::Delivered(_)
         | Happening::Lost(..)
+        | Happening::Client(_)
         | Happening::Applied { .. }
         | Happening::SessionExpired { .. }
         | Happening::Restored { .. } => (Sign::Plain, None),
@@ -265,6 +256,7 @@ pub(super) fn appearance(happening: &Happening) -> (Sign, Option<MarkKind>) {
         | Happening::Wiped(_)
         | Happening::Node { .. }
         | Happening::DiskGoesOn(_) => (Sign::Changed, Some(MarkKind::Node)),
+        Happening::TimeoutChosen(..) => (Sign::Silent, Some(MarkKind::Node)),
         Happening::Clock { .. } => (Sign::Changed, None),
         Happening::LinkCut(..)
         | Happening::LinkHealed(..)
@@ -280,6 +272,7 @@ pub(super) fn appearance(happening: &Happening) -> (Sign, Option<MarkKind>) {
         | Happening::Delayed(..)
         | Happening::ManualTimeouts(_)
         | Happening::AutoRetry(_)
+        | Happening::WillLoseReply(_)
         | Happening::LoadStopped => (Sign::Plain, Some(MarkKind::Network)),
     }
 }
@@ -308,7 +301,7 @@ fn marked_nodes(happening: &Happening) -> NodeSet {
         (Happening::Partitioned(groups), _) => {
             groups.iter().flat_map(|group| group.iter()).collect()
         }
-        (_, Site::Flight(..)) => NodeSet::EMPTY,
+        (Happening::WillLoseReply(_), _) | (_, Site::Flight(..)) => NodeSet::EMPTY,
         (_, site) => site.nodes(),
     }
 }

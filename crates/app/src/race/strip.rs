@@ -1,7 +1,7 @@
 //! The outcome of the race for every length of one timeout. It may change any number of times along the strip.
 
 use flotilla_raft::{NodeId, Span, Time};
-use flotilla_simulator::scenario::{AddedStep, Run};
+use flotilla_simulator::scenario::{Run, Verb};
 
 use super::{RaceLine, RaceOutcome, RaceResult, TimerLengths};
 
@@ -54,8 +54,7 @@ impl RaceStrip {
     fn run_with(&self, lasts: Span) -> Option<Run> {
         let node = self.node.into();
         let mut copy = self.start.clone();
-        copy.improvise(AddedStep::Timer { node, lasts }.into())
-            .ok()?;
+        copy.improvise(Verb::Timer { node, lasts }).ok()?;
         Some(copy)
     }
 

@@ -2,11 +2,11 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{
-    AddedStep, Links, NodeSelector, NodeWord, Run, Selector, Step, StepKind, Target, Verb,
+    Links, NodeSelector, NodeWord, Run, Selector, Step, Target, Verb,
 };
+use flotilla_simulator::sim::Server;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
-use flotilla_simulator::sim::{Server, TimerObstacle};
 
 /// Followers and candidates count as one role: a server that is cut off changes between them all the time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -35,7 +35,6 @@ impl MetRole {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Surprise {
     Impossible(Obstacle),
-    ImpossibleTimer(TimerObstacle),
     /// The action was impossible only in the first run.
     Possible,
     OtherRole(NodeId, MetRole),
@@ -53,8 +52,6 @@ pub(super) struct Encounter {
     roles: Vec<(NodeId, MetRole)>,
     retried: Option<Operation>,
     obstacle: Option<Obstacle>,
-    /// The exact reason, if the obstacle stops a `timer` step.
-    timer_obstacle: Option<TimerObstacle>,
 }
 
 impl Encounter {
@@ -81,9 +78,6 @@ impl Encounter {
                     .err()
                     .unwrap_or(Obstacle::NobodyFits)
             }),
-            timer_obstacle: has_failed
-                .then(|| timer_obstacle(&step.verb, before))
-                .flatten(),
         }
     }
 
@@ -91,9 +85,6 @@ impl Encounter {
         match (&self.obstacle, &first.obstacle) {
             (Some(_), Some(_)) => return Vec::new(),
             (Some(Obstacle::NoOpenWrite(_)), None) => return vec![self.failed_retry(first)],
-            (Some(_), None) if let Some(exact) = &self.timer_obstacle => {
-                return vec![Surprise::ImpossibleTimer(exact.clone())];
-            }
             (Some(obstacle), None) => return vec![Surprise::Impossible(obstacle.clone())],
             (None, Some(_)) => return vec![Surprise::Possible],
             (None, None) => {}
@@ -120,17 +111,6 @@ impl Encounter {
             _ => Surprise::NothingToRetry,
         }
     }
-}
-
-fn timer_obstacle(verb: &Verb, run: &Run) -> Option<TimerObstacle> {
-    let StepKind::Added(AddedStep::Timer {
-        node: NodeSelector::Node(node),
-        lasts,
-    }) = verb.kind()
-    else {
-        return None;
-    };
-    run.world().allows_timeout(node, lasts).err()
 }
 
 /// A word such as "leader" finds its server in each run, and so names none.

@@ -10,7 +10,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::view::{RequestSlot, UndoTarget, client_lines, listed_requests};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::scenario::{AddedStep, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{Config, World};
 use flotilla_text::i18n::Lang;
@@ -204,12 +204,7 @@ fn phone_shows_the_chosen_client_and_the_latest_other_sender() {
 #[test]
 fn retried_write_takes_the_place_of_a_later_one() {
     let mut tab = lab();
-    tab.act(Act::Do(
-        AddedStep::LoseReply {
-            beside: node(3).into(),
-        }
-        .into(),
-    ));
+    tab.act(Act::Do(Verb::LoseReply(node(3).into())));
     write(&mut tab, "1");
     write(&mut tab, "2");
     tab.run_for(200);
@@ -414,12 +409,7 @@ fn opened_file_gets_a_client_beside_its_proxy() {
 #[test]
 fn run_with_clients_becomes_a_question_a_challenge_and_homework() {
     let mut lecturer = parted_lab();
-    lecturer.act(Act::Do(
-        AddedStep::LoseReply {
-            beside: node(1).into(),
-        }
-        .into(),
-    ));
+    lecturer.act(Act::Do(Verb::LoseReply(node(1).into())));
     assert!(!forecasts(&mut lecturer).is_empty());
     assert!(
         hand_out(&mut lecturer)
@@ -441,12 +431,7 @@ fn run_with_clients_becomes_a_question_a_challenge_and_homework() {
 
     let mut student = Tab::open(&Rc::default(), &students_link(&mut lecturer));
     assert_eq!(world(&student).digest(), prepared.digest());
-    student.act(Act::Do(
-        AddedStep::LoseReply {
-            beside: node(3).into(),
-        }
-        .into(),
-    ));
+    student.act(Act::Do(Verb::LoseReply(node(3).into())));
     assert_eq!(own_steps(student.app.session()), []);
 
     student.act(Act::Do(Verb::Timeout(wanted.into())));

@@ -6,7 +6,7 @@ use flotilla_app::race::{RaceLine, RaceOutcome, RaceResult};
 use flotilla_app::session::TimerAct;
 use flotilla_app::session::act::Act;
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Role, Rule, Term, Time};
-use flotilla_simulator::scenario::{AddedStep, Advance, Run};
+use flotilla_simulator::scenario::{Advance, Run, Verb};
 use flotilla_simulator::sim::{Happening, Server, World};
 use flotilla_text::i18n::Lang;
 use test_support::{Random, has_all_seeds, seeds};
@@ -458,7 +458,7 @@ fn forecast_comes_true() {
 
         let mut changed = copy(&session);
         let node = grabbed.into();
-        let choice = AddedStep::Timer { node, lasts };
+        let choice = Verb::Timer { node, lasts };
         changed.improvise(choice.into()).unwrap();
         let conclusion = session.timers(true).grip.unwrap().conclusion;
         let run = ContinuedRun::new(changed, foreseen.until);

@@ -11,7 +11,7 @@ use flotilla_app::session::view::{RunningTimer, TimerState};
 use flotilla_app::session::{AskedQuestion, DecisionAct, Session, TimerAct, WhyAct};
 use flotilla_raft::{NodeId, Rule, Span, Term, Time};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_simulator::scenario::{AddedStep, Advance, Run, parse, verb_name};
+use flotilla_simulator::scenario::{Advance, Run, Verb, parse, verb_name};
 use flotilla_simulator::sim::Happening;
 use flotilla_text::i18n::Lang;
 use test_support::Random;
@@ -403,7 +403,7 @@ fn no_question_and_no_task_gets_a_forecast() {
 
     let node = node(1).into();
     let lasts = ms(1);
-    let name = verb_name(&AddedStep::Timer { node, lasts }.into(), &[]);
+    let name = verb_name(&Verb::Timer { node, lasts }, &[]);
     assert!(!AllowedVerbs::Not(Vec::new()).allows(name));
 }
 

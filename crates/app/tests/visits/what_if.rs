@@ -9,10 +9,10 @@ use flotilla_app::what_if::{
     ChangedRun, ComparedSide, Differing, MetRole, RunChange, Surprise, WhatIfMsg,
 };
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{AddedStep, Verb};
+use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::sim::ReadMode;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
-use flotilla_simulator::sim::{ReadMode, TimerObstacle};
 use flotilla_timeline::share::{decode, encode};
 
 use crate::browser::{Tab, node, own_steps};
@@ -114,7 +114,7 @@ fn no_action_fares_differently_in_silence() {
 #[test]
 fn impossible_timer_step_gives_its_exact_reason() {
     let server = node(1);
-    let timer = AddedStep::Timer {
+    let timer = Verb::Timer {
         node: server.into(),
         lasts: Span::from_millis(250),
     };
@@ -126,7 +126,7 @@ fn impossible_timer_step_gives_its_exact_reason() {
     ask(&mut tab, RunChange::Without(1));
 
     let surprises = changed(&tab).survey.surprises();
-    let by_hand = Surprise::ImpossibleTimer(TimerObstacle::ByHand(server));
+    let by_hand = Surprise::Impossible(Obstacle::TimerByHand(server));
     assert_eq!(surprises[0].1, [by_hand]);
 }
 

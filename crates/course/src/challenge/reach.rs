@@ -215,7 +215,10 @@ impl Retelling {
             | VerbKey::Request
             | VerbKey::Put
             | VerbKey::Retry
-            | VerbKey::AutoRetry => None,
+            | VerbKey::AutoRetry
+            | VerbKey::LoseReply
+            | VerbKey::PlaceClient
+            | VerbKey::Timer => None,
             key if VerbKey::OF_CHALLENGE.contains(&key) => Some(verb.clone()),
             _ => {
                 self.left_out.push(verb.clone());

@@ -3,7 +3,7 @@
 use flotilla_raft::{LogIndex, Time};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property, Violation};
 use flotilla_simulator::explain::wording::Clause;
-use flotilla_simulator::scenario::{AddedStep, Advance, Run, StepKind, Verb};
+use flotilla_simulator::scenario::{Advance, Run, Verb};
 use flotilla_simulator::sim::{Config, Probability, ReadMode};
 
 /// The additions to the paper's Figure 2 that a run uses. The default has none.
@@ -143,15 +143,6 @@ impl Aim {
     pub(super) fn allows(self, verb: &Verb) -> bool {
         let Self::Harm(additions) = self else {
             return true;
-        };
-        let verb = match verb.kind() {
-            StepKind::Released(verb) => verb,
-            StepKind::Added(
-                AddedStep::Request { .. }
-                | AddedStep::LoseReply { .. }
-                | AddedStep::PlaceClient { .. }
-                | AddedStep::Timer { .. },
-            ) => return true,
         };
         match verb {
             Verb::Snapshot(_) => additions.snapshots,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use flotilla_raft::Rule;
 use flotilla_search::experiment::{Experiment, QUANTITIES, Quantity, for_any_seed};
-use flotilla_simulator::scenario::{AddedStep, Run, Scenario, Verb};
+use flotilla_simulator::scenario::{Run, Scenario, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{Config, Happening};
 use test_support::{FOREVER, at_millis, scenario, watch};
@@ -120,9 +120,9 @@ fn client_stays_beside_the_isolated_leader_with_any_seed() {
         run.improvise(Verb::Isolate(leader.into()))
             .expect("it exists");
         run.run_to(at_millis(2_000 + wait));
-        let write = AddedStep::Request {
+        let write = Verb::RequestBeside {
             beside: leader.into(),
-            operation: &Operation::Put {
+            operation: Operation::Put {
                 key: "x".into(),
                 value: "1".into(),
             },

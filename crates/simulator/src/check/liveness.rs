@@ -12,7 +12,8 @@ use promise::servers;
 use super::detail::Detail;
 use super::exemption::LivenessExemption;
 use crate::sim::kv::{Operation, SharedCommand};
-use crate::sim::{Action, ActionError, Happening, Outcome, Server, World};
+use crate::sim::obstacle::Obstacle;
+use crate::sim::{Action, Happening, Outcome, Server, World};
 
 /// The time that the cluster has to serve each operation, in units of the longest election timeout. It is enough for
 /// many split votes, even if the last fault came just before the end.
@@ -148,7 +149,7 @@ impl LivenessProbe<'_> {
         }
     }
 
-    fn act(&mut self, action: Action) -> Result<(), ActionError> {
+    fn act(&mut self, action: Action) -> Result<(), Obstacle> {
         self.world.act(action)?;
         self.report();
         Ok(())

@@ -16,7 +16,7 @@ use super::logs::LogCheck;
 use super::property::{Findings, Property, Violation};
 use super::snapshots::SnapshotCheck;
 use super::terms::TermCheck;
-use crate::sim::{AddedEvent, Coverage, Happening, Observation, Observed, Server, World};
+use crate::sim::{Coverage, Happening, Observation, Observed, Server, World};
 
 /// When one event applies many entries that were committed before, the checks look at this many of them, the last ones.
 const RECHECKED: u64 = 1 << 8;
@@ -95,15 +95,6 @@ impl Monitor {
             self.client_history.look(world, happening);
             if let Some(node) = touches(happening) {
                 touched.insert(node);
-            }
-        }
-
-        for event in world.added_events() {
-            match event {
-                // These change no term, vote, log or result. A client's results come as happenings.
-                AddedEvent::Client(_)
-                | AddedEvent::WillLoseReply(_)
-                | AddedEvent::TimeoutChosen(..) => {}
             }
         }
 

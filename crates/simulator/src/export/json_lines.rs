@@ -6,11 +6,11 @@ use flotilla_text::util::joined::joined;
 use serde::Serialize;
 
 use super::json;
-use crate::explain::wording::{added_event_line, event_line};
+use crate::explain::wording::event_line;
 use crate::scenario::probability;
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
-    AddedEvent, ClientEvent, Happening, Leg, LegEnd, MessageHead, MessageSummary,
+    ClientEvent, Happening, Importance, Leg, LegEnd, MessageHead, MessageSummary,
     NetworkConditions, NodeChange, OperationFailure, OperationStep, Outcome, SpanRange, World,
 };
 
@@ -52,18 +52,13 @@ pub(super) fn event(world: &World, out: &mut String) {
     let mut nodes = NodeSet::EMPTY;
     let mut objects = Vec::new();
     for happening in world.happenings() {
-        nodes = nodes.union(happening.facts().site.nodes());
-        objects.push(object(happening, world));
-    }
-    for event in world.added_events() {
-        if let Some(line) = added_event_line(event, world) {
-            nodes = nodes.union(NodeSet::from_iter(line.node));
-
-            let mut map = ObjectWriter::default();
-            added_fields(event, &mut map);
-            put!(map, node: line.node, words: line.text(Lang::English));
-            objects.push(map.end());
+        let facts = happening.facts();
+        // The step of the operation tells such a finding.
+        if matches!(happening, Happening::Client(_)) && facts.importance == Importance::Silent {
+            continue;
         }
+        nodes = nodes.union(facts.site.nodes());
+        objects.push(object(happening, world));
     }
 
     let happenings = objects.join(",");
@@ -76,22 +71,6 @@ pub(super) fn event(world: &World, out: &mut String) {
         map.put_json("lost_for_clients", &format!("[{lost}]"));
     }
     out.extend([&map.end(), "\n"]);
-}
-
-fn added_fields(event: &AddedEvent, map: &mut ObjectWriter) {
-    match event {
-        AddedEvent::TimeoutChosen(_, lasts) => put!(map, what: "timer", lasts_us: lasts),
-        AddedEvent::WillLoseReply(_) => put!(map, what: "lose-reply"),
-        AddedEvent::Client(ClientEvent::Lost(leg, _)) => {
-            put!(map, what: "lost-for-client", operation: leg.operation);
-        }
-        AddedEvent::Client(ClientEvent::ConnectsInVain { request, .. }) => {
-            put!(map, what: "connects-in-vain", operation: request);
-        }
-        AddedEvent::Client(ClientEvent::Finds { request, .. }) => {
-            put!(map, what: "unreachable", operation: request);
-        }
-    }
 }
 
 fn lost_leg(leg: &Leg) -> String {
@@ -229,6 +208,19 @@ fn fields(happening: &Happening, world: &World, map: &mut ObjectWriter) {
         Happening::LoadStopped => put!(map, what: "load-stopped"),
         Happening::ManualTimeouts(on) => put!(map, what: "manual-timeouts", on),
         Happening::AutoRetry(on) => put!(map, what: "auto-retry", on),
+        Happening::TimeoutChosen(node, lasts) => put!(map, what: "timer", lasts_us: lasts, node),
+        Happening::WillLoseReply(node) => put!(map, what: "lose-reply", node),
+        Happening::Client(ClientEvent::Lost(leg, _)) => {
+            put!(map, what: "lost-for-client", operation: leg.operation, node: leg.server());
+        }
+        Happening::Client(ClientEvent::ConnectsInVain { request, server }) => {
+            put!(map, what: "connects-in-vain", operation: request, node: server);
+        }
+        Happening::Client(ClientEvent::Finds {
+            request, finding, ..
+        }) => {
+            put!(map, what: "unreachable", operation: request, node: finding.server());
+        }
     }
 }
 

@@ -5,7 +5,7 @@ use flotilla_text::i18n::{Lang, say};
 use flotilla_text::util::joined::joined;
 
 use super::verb::Target;
-use super::{AddedStep, NodeSelector, Scenario, Selector, StepKind, Verb};
+use super::{NodeSelector, Scenario, Selector, Verb};
 use crate::explain::answer::{Cause, Reasoning};
 use crate::explain::narration::short_form;
 use crate::explain::observed::Initiator;
@@ -135,22 +135,6 @@ pub(super) fn as_step(verb: &Verb, lang: Lang) -> String {
 
 /// A whole sentence for the steps that nobody could take for a server's own deed.
 fn usual_step(verb: &Verb, lang: Lang) -> Option<String> {
-    let verb = match verb.kind() {
-        StepKind::Released(verb) => verb,
-        StepKind::Added(AddedStep::Request { beside, operation }) => {
-            let what = on_one_line(&operation.text(lang));
-            return Some(say!(
-                lang,
-                "The client beside {server} sends “{what}”.",
-                server = beside,
-                what
-            ));
-        }
-        StepKind::Added(
-            AddedStep::LoseReply { .. } | AddedStep::PlaceClient { .. } | AddedStep::Timer { .. },
-        ) => return None,
-    };
-
     let only = |selector: &Selector| selector.named().next().filter(|_| selector.0.len() == 1);
     Some(match verb {
         Verb::Crash(selector) | Verb::Unplug(selector) => {
@@ -164,6 +148,12 @@ fn usual_step(verb: &Verb, lang: Lang) -> Option<String> {
             groups = joined(groups, " | ")
         ),
         Verb::Heal(None) => say!(lang, "The network heals."),
+        Verb::RequestBeside { beside, operation } => say!(
+            lang,
+            "The client beside {server} sends “{what}”.",
+            server = beside,
+            what = on_one_line(&operation.text(lang))
+        ),
         Verb::Request {
             operation: write @ Operation::Put { .. },
             node: None,
@@ -190,25 +180,6 @@ fn with_addressee(verb: &Verb, lang: Lang) -> String {
 
 /// A whole sentence for the usual actions.
 fn your_action(verb: &Verb, lang: Lang) -> Option<String> {
-    let verb = match verb.kind() {
-        StepKind::Released(verb) => verb,
-        StepKind::Added(AddedStep::Request { operation, .. }) => &Verb::Request {
-            operation: operation.clone(),
-            node: None,
-        },
-        // The user has chosen the time that was left, but the step has only the whole timeout.
-        StepKind::Added(AddedStep::Timer { node, .. }) => {
-            return Some(say!(
-                lang,
-                "You changed the timer of {server}.",
-                server = node
-            ));
-        }
-        StepKind::Added(AddedStep::LoseReply { .. } | AddedStep::PlaceClient { .. }) => {
-            return None;
-        }
-    };
-
     Some(match verb {
         Verb::Crash(selector) | Verb::Unplug(selector) => {
             say!(lang, "You crashed {servers}.", servers = named(selector)?)
@@ -272,15 +243,18 @@ fn your_action(verb: &Verb, lang: Lang) -> Option<String> {
             write = short_form(write),
             server
         ),
-        Verb::Request {
-            operation: Operation::Get { key },
-            ..
-        } => say!(lang, "You read {key}.", key = on_one_line(key)),
+        Verb::Request { operation, .. } | Verb::RequestBeside { operation, .. } => {
+            match operation {
+                Operation::Get { key } => say!(lang, "You read {key}.", key = on_one_line(key)),
+                Operation::Put { .. } => {
+                    say!(lang, "You wrote {write}.", write = short_form(operation))
+                }
+                Operation::Delete { .. } | Operation::Cas { .. } => return None,
+            }
+        }
         Verb::Heal(None) => say!(lang, "You healed the network."),
-        Verb::Request {
-            operation: write @ Operation::Put { .. },
-            ..
-        } => say!(lang, "You wrote {write}.", write = short_form(write)),
+        // The user has chosen the time that was left, but the step has only the whole timeout.
+        Verb::Timer { node, .. } => say!(lang, "You changed the timer of {server}.", server = node),
         _ => return None,
     })
 }

@@ -2,7 +2,6 @@
 //!
 //! [`parse`] turns the text of a file into a [`Scenario`], a [`Run`] simulates it, and a [`Report`] sums up the run.
 
-mod added_step;
 mod causes;
 mod expect;
 mod figure;
@@ -22,7 +21,6 @@ mod start_flaw;
 mod story;
 mod verb;
 
-pub use added_step::{AddedStep, StepKind};
 pub use expect::all_hold;
 pub use figure::{DecisionKind, FigureChart, FigureLook, FigureQuestion, FigureRuns, FigureScript};
 pub use first_violation::first_violation_time;

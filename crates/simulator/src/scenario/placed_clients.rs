@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use flotilla_raft::NodeId;
 
-use super::{AddedStep, Advance, LIVE_TITLE, Run, Scenario, Step, StepKind, Verb};
+use super::{Advance, LIVE_TITLE, Run, Scenario, Step, Verb};
 
 /// Bounds the time that saving takes. An idle cluster needs hours for so many ticks.
 const TICKS_MAX: u64 = 5_000_000;
@@ -31,7 +31,7 @@ impl Scenario {
         placements.retain(|placement| !self.states(placement));
         for placement in placements.iter().rev() {
             let step = Step {
-                verb: placement.step_at_client().into(),
+                verb: placement.verb(),
                 ..self.steps[placement.step].clone()
             };
             self.steps.insert(placement.step + 1, step);
@@ -66,9 +66,8 @@ impl Scenario {
     fn states(&self, placement: &NewClientPlace) -> bool {
         let later = self.steps[placement.step + 1..].iter();
         later
-            .map(|step| step.verb.kind())
-            .take_while(|kind| matches!(kind, StepKind::Added(AddedStep::PlaceClient { .. })))
-            .any(|kind| kind == StepKind::Added(placement.step_at_client()))
+            .take_while(|step| matches!(step.verb, Verb::PlaceClient(_)))
+            .any(|step| step.verb == placement.verb())
     }
 }
 
@@ -80,9 +79,7 @@ struct NewClientPlace {
 }
 
 impl NewClientPlace {
-    fn step_at_client(&self) -> AddedStep<'static> {
-        AddedStep::PlaceClient {
-            beside: self.beside.into(),
-        }
+    fn verb(&self) -> Verb {
+        Verb::PlaceClient(self.beside.into())
     }
 }

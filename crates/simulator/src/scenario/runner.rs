@@ -8,7 +8,6 @@ mod expecting;
 mod getters;
 mod goal;
 mod improvising;
-mod step_action;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -16,7 +15,6 @@ use std::sync::Arc;
 use expecting::PendingExpectation;
 use flotilla_raft::Time;
 use goal::Goal;
-use step_action::StepAction;
 
 use super::resolve::RoleHolders;
 use super::script::{Scenario, Step, Verb};
@@ -28,7 +26,8 @@ use crate::explain::observed::hops::Hops;
 use crate::explain::observed::{Chronicle, Initiator, Intent, Observers, Witness};
 use crate::metrics::Tallies;
 use crate::sim::kv::ClientId;
-use crate::sim::{Action, ActionError, Config, World};
+use crate::sim::obstacle::Obstacle;
+use crate::sim::{Action, Config, World};
 
 /// An expectation that was not met, or a step that could not be done.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -42,7 +41,7 @@ pub struct Failure {
 #[derive(Clone, Debug)]
 struct PendingAction {
     line: u32,
-    action: StepAction,
+    action: Action,
 }
 
 /// A scenario under way. Cloning it is cheap.
@@ -272,25 +271,22 @@ impl Run {
     ///
     /// # Errors
     /// If the action is impossible. The run is then unchanged.
-    pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
-        self.act_for(Initiator::Program, StepAction::Cluster(action))
+    pub fn act(&mut self, action: Action) -> Result<(), Obstacle> {
+        self.act_for(Initiator::Program, action)
     }
 
-    fn act_for(&mut self, initiator: Initiator, action: StepAction) -> Result<(), ActionError> {
+    fn act_for(&mut self, initiator: Initiator, action: Action) -> Result<(), Obstacle> {
         let before = self.before_action.next(self.observers());
-        match action {
-            StepAction::Cluster(action) => {
-                let intent = Intent::of(&action, &self.world);
-                self.world.act(action)?;
-                if let Some(intent) = intent {
-                    self.chronicle.note_intent(intent, &self.world, initiator);
-                }
-            }
-            StepAction::PlaceClient(beside) => return Ok(self.world.place_client(beside)?),
-            StepAction::Client(beside, action) => self.world.act_at_client(beside, action)?,
-            StepAction::Timer(node, lasts) => self.world.choose_timeout(node, lasts)?,
+        let intent = Intent::of(&action, &self.world);
+        let is_event = action.is_event();
+        self.world.act(action)?;
+        if !is_event {
+            return Ok(());
         }
 
+        if let Some(intent) = intent {
+            self.chronicle.note_intent(intent, &self.world, initiator);
+        }
         if let Some(before) = before {
             self.before_action = before;
         }
@@ -368,7 +364,7 @@ impl Run {
     fn decide(&mut self, step: &Step) {
         self.roles_of_step = RoleHolders::of(&self.world);
         let line = step.line;
-        match StepAction::all_of(&step.verb, &self.world) {
+        match step.verb.actions(&self.world) {
             Ok(actions) => {
                 let decided = actions
                     .into_iter()
@@ -381,7 +377,7 @@ impl Run {
 
     fn carry_out(&mut self, decided: PendingAction) -> Advance {
         let step = self.next_step - 1;
-        let is_event = self.scenario.steps[step].verb.is_action();
+        let is_event = decided.action.is_event();
         match self.act_for(Initiator::Step(step), decided.action) {
             Ok(()) if !is_event => Advance::Script,
             Ok(()) => {

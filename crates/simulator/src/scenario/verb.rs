@@ -7,8 +7,6 @@ use flotilla_raft::{MembershipChange, NodeId, Span, Time};
 use flotilla_text::i18n::{Lang, list, say};
 use flotilla_text::util::joined::joined;
 
-use super::StepKind;
-use super::added_step::target_of_ask;
 use super::resolve::{filter, fitting, links, one, runs, several};
 use super::script::{Expectation, InFlight, Links, NodeSelector, NodeWord, Selector};
 use crate::explain::wording::EventLine;
@@ -48,11 +46,6 @@ pub enum Verb {
     /// Replaces all voters in one change.
     Members(Selector),
     /// Sends one of the four changes above to a particular node that believes it leads.
-    ///
-    /// A program can also meet other verbs inside, such as a request, a drop or a delay. The pair then stands for a step
-    /// that this enum has no variant for: `request` with `beside`, `client_beside`, `lose_reply` or `timer`. The inner
-    /// verb does not mean what it means alone, and may change. Pass such a step on as it is;
-    /// [`verb_name`](super::verb_name) names it.
     Ask {
         leader: NodeSelector,
         change: Box<Self>,
@@ -116,6 +109,20 @@ pub enum Verb {
     ManualTimeouts(bool),
     /// Messages in flight wait until a step delivers them.
     Hold(InFlight),
+    /// The client beside a server sends an operation.
+    RequestBeside {
+        beside: NodeSelector,
+        operation: Operation,
+    },
+    /// The network loses the next result on its way to the client beside this server. Refusals pass.
+    LoseReply(NodeSelector),
+    /// Places a client beside this server, unless one stands there. That is no event.
+    PlaceClient(NodeSelector),
+    /// Gives the running election timeout another length: on the server's clock, and from its last reset.
+    Timer {
+        node: NodeSelector,
+        lasts: Span,
+    },
 }
 
 /// The part of a verb that names nodes.
@@ -145,8 +152,12 @@ impl Verb {
             | Self::Isolate(nodes)
             | Self::Clock { nodes, .. }
             | Self::Node { nodes, .. } => Target::Nodes(nodes),
-            Self::Ask { leader, change } => target_of_ask(leader, change),
+            Self::Ask { change, .. } => change.target(),
             Self::Transfer(node)
+            | Self::RequestBeside { beside: node, .. }
+            | Self::LoseReply(node)
+            | Self::PlaceClient(node)
+            | Self::Timer { node, .. }
             | Self::Add(node)
             | Self::AddLearner(node)
             | Self::Remove(node)
@@ -180,6 +191,42 @@ impl Verb {
         }
     }
 
+    /// The membership change that the step makes, whichever server it asks for that.
+    pub fn membership_change(&self) -> Option<&Self> {
+        match self {
+            Self::Ask { change, .. } => Some(change),
+            Self::Add(_) | Self::AddLearner(_) | Self::Remove(_) | Self::Members(_) => Some(self),
+            _ => None,
+        }
+    }
+
+    /// `true` for a step at one of the lab's clients.
+    pub const fn is_client_step(&self) -> bool {
+        matches!(
+            self,
+            Self::RequestBeside { .. } | Self::LoseReply(_) | Self::PlaceClient(_)
+        )
+    }
+
+    pub const fn cuts_network(&self) -> bool {
+        matches!(self, Self::Partition(_) | Self::Cut(_) | Self::Isolate(_))
+    }
+
+    /// `false` for a step that makes no event, and so belongs in no list of actions.
+    pub const fn is_action(&self) -> bool {
+        !matches!(self, Self::Expect(_) | Self::PlaceClient(_))
+    }
+
+    /// The read or write that the step sends, by whichever client.
+    pub const fn operation(&self) -> Option<&Operation> {
+        match self {
+            Self::Operation { operation, .. }
+            | Self::Request { operation, .. }
+            | Self::RequestBeside { operation, .. } => Some(operation),
+            _ => None,
+        }
+    }
+
     /// Returns the actions for the world as it is now.
     ///
     /// # Errors
@@ -190,11 +237,7 @@ impl Verb {
         };
         let one = |node: &NodeSelector| one(*node, world);
 
-        // No `Action` stands for an added step.
-        let StepKind::Released(verb) = self.kind() else {
-            return Ok(Vec::new());
-        };
-        let action = match verb {
+        let action = match self {
             // These verbs can become any number of actions.
             Self::Crash(nodes) => return each(nodes, Server::is_up, Action::Crash),
             Self::Unplug(nodes) => return each(nodes, Server::is_up, Action::Unplug),
@@ -246,6 +289,16 @@ impl Verb {
                 operation: operation.clone(),
                 node: node.as_ref().map(one).transpose()?,
             },
+            Self::RequestBeside { beside, operation } => Action::RequestBeside {
+                beside: one(beside)?,
+                operation: operation.clone(),
+            },
+            Self::LoseReply(beside) => Action::LoseReply(one(beside)?),
+            Self::PlaceClient(beside) => Action::PlaceClient(one(beside)?),
+            Self::Timer { node, lasts } => Action::Timer {
+                node: one(node)?,
+                lasts: *lasts,
+            },
             Self::Retry(number) => Action::Retry(*number),
             Self::AutoRetry(is_on) => Action::AutoRetry(*is_on),
             Self::ManualTimeouts(is_on) => Action::ManualTimeouts(*is_on),
@@ -293,20 +346,24 @@ impl Verb {
 impl Verb {
     /// A label in that language: `crash S1`, `write x=1`.
     pub fn text(&self, lang: Lang) -> String {
-        if let StepKind::Added(step) = self.kind() {
-            return step.text(lang);
-        }
-
         let names = |nodes: &Selector| list(&nodes.0, lang);
         match self {
-            Self::Operation { operation, .. } | Self::Request { operation, .. } => {
-                operation.text(lang)
-            }
+            Self::Operation { operation, .. }
+            | Self::Request { operation, .. }
+            | Self::RequestBeside { operation, .. } => operation.text(lang),
+            Self::LoseReply(_) => say!(lang, "lose the next reply"),
+            Self::PlaceClient(server) => say!(lang, "place a client beside {server}", server),
             Self::Retry(_) => say!(lang, "retry a write"),
             Self::AutoRetry(true) => say!(lang, "retry automatically"),
             Self::AutoRetry(false) => say!(lang, "retry by hand"),
             Self::ManualTimeouts(true) => say!(lang, "timeouts by hand"),
             Self::ManualTimeouts(false) => say!(lang, "automatic timeouts"),
+            Self::Timer { node, lasts } => say!(
+                lang,
+                "set the timeout of {server} to {duration}",
+                server = node,
+                duration = lasts
+            ),
 
             Self::Crash(nodes) | Self::Unplug(nodes) => {
                 say!(lang, "crash {servers}", servers = names(nodes))

@@ -1,8 +1,6 @@
 //! Actions that a user or a script takes on a world, with their preconditions and their effects.
 
-use std::fmt;
 use std::num::NonZeroU32;
-use std::sync::Arc;
 
 use flotilla_raft::{Input, MembershipChange, MessageKind, NodeId, NodeSet, Span, Time};
 
@@ -107,25 +105,47 @@ pub enum Action {
     AutoRetry(bool),
     /// `true` keeps all servers from starting an election by themselves.
     ManualTimeouts(bool),
+    /// The client beside a server sends an operation.
+    RequestBeside {
+        beside: NodeId,
+        operation: Operation,
+    },
+    /// The network loses the next result on its way to the client beside this server. Refusals pass.
+    LoseReply(NodeId),
+    /// Places a client beside this server, unless one stands there.
+    PlaceClient(NodeId),
+    /// Gives the running election timeout another length: on the server's clock, and from its last reset.
+    Timer {
+        node: NodeId,
+        lasts: Span,
+    },
+}
+
+impl Action {
+    /// Placing a client is no event, and changes no run.
+    pub(crate) const fn is_event(&self) -> bool {
+        !matches!(self, Self::PlaceClient(_))
+    }
 }
 
 impl World {
-    /// Takes an action as an event of its own.
+    /// Takes an action, as an event of its own if it is one.
     ///
     /// # Errors
     /// If the action is impossible now; the world then stays as it was.
-    pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
+    pub fn act(&mut self, action: Action) -> Result<(), Obstacle> {
         self.allows(&action)?;
-        self.begin_action();
-        self.run_action(action);
-        self.end_event();
-        Ok(())
-    }
+        if !action.is_event() {
+            self.run_action(action);
+            return Ok(());
+        }
 
-    pub(super) fn begin_action(&mut self) {
         // `next_time` does this, too: an earlier call of it must make no difference.
         self.skip_to_next_event();
         self.begin_event(self.now, EventId::default());
+        self.run_action(action);
+        self.end_event();
+        Ok(())
     }
 
     fn run_action(&mut self, action: Action) {
@@ -133,6 +153,10 @@ impl World {
             Action::Crash(id) => _ = self.crash_server(id),
             Action::Unplug(id) => self.unplug(id),
             Action::Request { operation, node } => self.request(operation, node),
+            Action::RequestBeside { beside, operation } => self.press(beside, operation),
+            Action::LoseReply(beside) => self.lose_next_reply(beside),
+            Action::PlaceClient(beside) => self.place_client(beside),
+            Action::Timer { node, lasts } => self.choose_timeout(node, lasts),
             Action::Retry(number) => self.retry(number),
             Action::AutoRetry(is_on) => {
                 self.emit(Happening::AutoRetry(is_on));
@@ -208,14 +232,6 @@ impl World {
     /// Checks an action without taking it.
     ///
     /// # Errors
-    /// If the action is impossible now.
-    pub fn check(&self, action: &Action) -> Result<(), ActionError> {
-        Ok(self.allows(action)?)
-    }
-
-    /// Checks an action without taking it.
-    ///
-    /// # Errors
     /// The reason why the action is impossible now, which can be told in each language.
     pub fn allows(&self, action: &Action) -> Result<(), Obstacle> {
         if self.replay.is_some() {
@@ -225,6 +241,12 @@ impl World {
         match action {
             Action::Crash(id) | Action::Unplug(id) => self.must_be_up(*id),
             Action::Request { node, .. } => self.must_take_request(*node),
+            Action::RequestBeside { beside, .. } => {
+                self.must_exist(*beside)?;
+                self.must_take_request(None)
+            }
+            Action::LoseReply(beside) | Action::PlaceClient(beside) => self.must_exist(*beside),
+            Action::Timer { node, lasts } => self.must_not_have_run(*node, *lasts),
             Action::Retry(number) if !self.is_open_write(*number) => {
                 Err(Obstacle::NoOpenWrite(*number))
             }
@@ -413,23 +435,5 @@ impl LoadConfig {
             writes: Probability::from_percent(50),
             until,
         }
-    }
-}
-
-/// The reason why an action is impossible, in English.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ActionError(pub Arc<str>);
-
-impl fmt::Display for ActionError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl std::error::Error for ActionError {}
-
-impl From<Obstacle> for ActionError {
-    fn from(obstacle: Obstacle) -> Self {
-        Self(obstacle.to_string().into())
     }
 }

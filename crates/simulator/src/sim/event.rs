@@ -13,6 +13,7 @@ use super::action::NodeChange;
 use super::clock::ClockRate;
 use super::config::{NetworkConfig, Probability, ReadFrom};
 use super::digest::Digest;
+use super::lab_clients::ClientEvent;
 use crate::sim::kv::{ClientId, SharedCommand};
 
 /// Number of an event within a run, from 1; 0 is the start of the run.
@@ -126,6 +127,12 @@ pub enum Happening {
     ManualTimeouts(bool),
     /// `true` if the clients of stuck requests retry by themselves from now on.
     AutoRetry(bool),
+    /// It follows from the rest of its event, so it comes after all other kinds.
+    Client(ClientEvent),
+    /// The client beside this server will not get its next result.
+    WillLoseReply(NodeId),
+    /// A step has given the server's running election timeout this length, on the server's clock.
+    TimeoutChosen(NodeId, Span),
 }
 
 /// The identity of a snapshot.

@@ -4,6 +4,7 @@
 use flotilla_raft::{NodeId, NodeSet, Rule};
 
 use super::event::{Happening, LossCause, MessageHead, MessageSummary, OperationStep};
+use super::lab_clients::{ClientEvent, ClientFinding};
 
 #[derive(Clone, Copy, Debug)]
 pub struct EventFacts {
@@ -81,6 +82,7 @@ impl Happening {
             }
 
             Self::ElectionTimeout(node) => (Node(node), Election, Notable, &[]),
+            Self::TimeoutChosen(node, _) => (Node(node), Fault, Notable, &[]),
             Self::HeartbeatTimeout(node) => (Node(node), Replication, Routine, &[]),
             Self::Rule(node, Rule::MatchAdvanced { .. }) => {
                 (Node(node), Replication, Routine, &[Role])
@@ -117,6 +119,20 @@ impl Happening {
             Self::Operation { number, step } => {
                 (Site::Operation(number, step), Client, Notable, &[])
             }
+            Self::WillLoseReply(beside) => (Near(beside), Fault, Notable, &[]),
+            Self::Client(ClientEvent::Lost(ref leg, _)) => {
+                (leg.server().map_or(Cluster, Near), Fault, Notable, &[])
+            }
+            // A search repeats these for as long as the link is cut.
+            Self::Client(
+                ClientEvent::ConnectsInVain { server, .. }
+                | ClientEvent::Finds {
+                    finding: ClientFinding::Unreachable(server),
+                    ..
+                },
+            ) => (Near(server), Client, Routine, &[]),
+            // Every other finding comes with a step of its operation.
+            Self::Client(ClientEvent::Finds { .. }) => (Cluster, Client, Silent, &[]),
 
             Self::Crashed(node) | Self::Restarted(node) | Self::Wiped(node) | Self::Added(node) => {
                 (Node(node), Fault, Notable, &[Role, Standing, Log])

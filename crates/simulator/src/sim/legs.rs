@@ -7,14 +7,14 @@ use super::event::EventId;
 use super::random::Stream;
 use crate::sim::kv::{Response, SessionExpired};
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LegEnd {
     Client,
     Proxy,
     Node(NodeId),
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum LegLoad {
     /// An operation on its way to a node.
     Request,
@@ -27,7 +27,7 @@ pub enum LegLoad {
 }
 
 /// An answer to an operation, from a node unless stated otherwise.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum OperationAnswer {
     Response(Response),
     Refused(Refusal),
@@ -51,7 +51,7 @@ impl From<Result<Response, SessionExpired>> for OperationAnswer {
 }
 
 /// One hop of an operation or an answer. No leg is lost by chance.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leg {
     pub id: u64,
     /// Number of the operation.

@@ -4,7 +4,6 @@
 //! safety checks, exports and digests of a run use nothing but [`World::happenings`].
 
 mod action;
-mod added_event;
 mod chaos;
 mod chosen_timeout;
 mod client;
@@ -40,11 +39,8 @@ mod service;
 mod world;
 
 pub use action::{
-    Action, ActionError, Activity, ENDLESS, Heal, LoadConfig, MessageFilter, NetworkChange,
-    NodeChange,
+    Action, Activity, ENDLESS, Heal, LoadConfig, MessageFilter, NetworkChange, NodeChange,
 };
-pub use added_event::AddedEvent;
-pub use chosen_timeout::TimerObstacle;
 pub use client::{
     Client, OPERATIONS_KEPT, OperationFailure, OperationRecord, Outcome, OutcomeCounts,
 };
@@ -62,8 +58,8 @@ pub use facts::EventKind;
 pub use facts::{Aspect, Importance, Site};
 pub use host::Host;
 pub use lab_clients::{
-    CONNECT_TIMEOUT, ClientAction, ClientEvent, ClientFinding, ClientLetter, LabClient,
-    RequestTrail, SearchStatus, SearchWait, longest_pause,
+    CONNECT_TIMEOUT, ClientEvent, ClientFinding, ClientLetter, LabClient, RequestTrail,
+    SearchStatus, SearchWait, longest_pause,
 };
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::Flight;

@@ -1,6 +1,6 @@
 //! The reasons why a user's action is impossible at the moment, in each language.
 
-use flotilla_raft::{NodeId, NodeSet, Time};
+use flotilla_raft::{NodeId, NodeSet, Span, Time};
 use flotilla_text::i18n::catalogue;
 
 catalogue! {
@@ -47,8 +47,13 @@ catalogue! {
         FixedMembers: "The members cannot change, because the sizes of the quorums are set.";
         TooManyRequests(most: usize): "{most} requests are open, and a new one must wait until one of them ends. Let a leader reach a majority, and retry the writes that are stuck.";
         NoOpenWrite(number: u64): "Operation {number} is no open write of a `request` step, so it cannot be retried.";
+        TimerByHand(server: NodeId): "The election timer of {server} does not run, because timeouts are by hand.";
+        TimerHasRun(server: NodeId, duration: Span, length: Span):
+            "The election timer of {server} has already run for {duration}, so its timeout cannot last {length}.";
     }
 }
+
+impl std::error::Error for Obstacle {}
 
 impl From<Obstacle> for String {
     fn from(obstacle: Obstacle) -> Self {

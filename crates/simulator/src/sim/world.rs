@@ -17,7 +17,6 @@ use start::starting_state;
 pub use start::{StartingWrite, is_starting_entry};
 
 use super::action::NodeChange;
-use super::added_event::AddedEvent;
 use super::chaos::Chaos;
 use super::client::Clients;
 use super::clock::{ClockRate, ServerClock};
@@ -68,7 +67,6 @@ pub struct World {
     /// Present if the world replays a recording of a real cluster.
     pub(super) replay: Option<Box<Replay>>,
     happenings: Vec<Happening>,
-    pub(super) added: Vec<AddedEvent>,
     /// Messages lost in the last event.
     pub(super) lost: Vec<Flight>,
     /// Legs that ended in the last event.
@@ -108,7 +106,6 @@ impl World {
             chaos_count: 0,
             replay: None,
             happenings: Vec::new(),
-            added: Vec::new(),
             lost: Vec::new(),
             ended_legs: Vec::new(),
             digest: Digest::default(),
@@ -190,11 +187,15 @@ impl World {
         self.happenings.clear();
         self.lost.clear();
         self.ended_legs.clear();
-        self.added.clear();
     }
 
     pub(super) fn end_event(&mut self) {
         self.schedule_request();
+        if self.lab_clients().next().is_some() {
+            self.happenings
+                .sort_by_key(|happening| matches!(happening, Happening::Client(_)));
+        }
+
         self.digest.add(self.now.0);
         for happening in &self.happenings {
             happening.hash(&mut self.digest);

@@ -53,9 +53,9 @@ fn chosen_timeout_names_its_server_and_its_length() {
 }
 
 #[test]
-fn no_added_event_is_an_empty_line() {
+fn clients_and_timers_have_words_and_exports() {
     let text = r#"
-        title = "Every kind of added event"
+        title = "Clients and a timer"
         until = "6s"
         step = [
             { at = "1ms", timeout = "S1" },
@@ -72,9 +72,12 @@ fn no_added_event_is_an_empty_line() {
     let mut exporter = Exporter::new(Format::JsonLines);
     let mut lines = String::new();
     watch(&mut Run::new(scenario(text), 1), FOREVER, |world| {
-        if !world.added_events().is_empty() {
+        if matches!(
+            world.happenings().last(),
+            Some(Happening::Client(_) | Happening::WillLoseReply(_) | Happening::TimeoutChosen(..))
+        ) {
             let line = log_line(world, Lang::English);
-            assert!(line.contains(": "), "{line}{:?}", world.added_events());
+            assert!(line.contains(": "), "{line}{:?}", world.happenings());
             exporter.event(world, &mut lines);
         }
     });

@@ -2,9 +2,7 @@
 
 use flotilla_raft::{LogIndex, NodeId, Payload, Policy, RuleChange, Span};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_simulator::scenario::{
-    AddedStep, Advance, Run, Target, Verb, parse, verb_name, write,
-};
+use flotilla_simulator::scenario::{Advance, Run, Target, Verb, parse, verb_name, write};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
     ClientFinding, Config, OperationRecord, Outcome, ReadFrom, ReadMode, RequestState,
@@ -62,10 +60,10 @@ impl ClientLab {
     }
 
     fn request(&mut self, beside: NodeId, operation: Operation) -> u64 {
-        self.act(Verb::from(AddedStep::Request {
+        self.act(Verb::RequestBeside {
             beside: beside.into(),
-            operation: &operation,
-        }));
+            operation: operation,
+        });
         self.world().operations().len() as u64
     }
 
@@ -238,12 +236,7 @@ fn retry_after_a_lost_reply_needs_the_session() {
         config.raft.policy = policy;
         config.raft.append_once = append_once;
         for mut lab in labs_with(config) {
-            lab.act(
-                AddedStep::LoseReply {
-                    beside: lab.first.into(),
-                }
-                .into(),
-            );
+            lab.act(Verb::LoseReply(lab.first.into()));
             let unheard = lab.write(lab.first, "1");
             let saved = lab.write(lab.first, "2");
             lab.await_result(saved);
@@ -432,12 +425,7 @@ fn cut_loses_the_reply_whenever_it_comes_too_early() {
 fn saved_run_has_the_same_clients_and_events() {
     let mut lab = labs().next().unwrap();
     let other = lab.partition();
-    lab.act(
-        AddedStep::LoseReply {
-            beside: other.into(),
-        }
-        .into(),
-    );
+    lab.act(Verb::LoseReply(other.into()));
     lab.write(other, "1");
     lab.write(lab.followers[0], "2");
     lab.wait(2000);
@@ -473,39 +461,47 @@ fn wrong_place_is_an_error_with_its_line() {
 }
 
 #[test]
-fn only_an_added_step_targets_the_server_that_it_asks() {
+fn membership_change_targets_its_member_and_not_its_leader() {
     let [asked, other] = [0, 1].map(NodeId::from_index);
-    let mut added = Verb::from(AddedStep::LoseReply {
-        beside: asked.into(),
-    });
-    assert!(matches!(added.target(), Target::Node(node) if *node == asked.into()));
-
-    let mut released = Verb::Ask {
+    let mut removal = Verb::Ask {
         leader: asked.into(),
-        change: Box::new(Verb::Transfer(other.into())),
+        change: Box::new(Verb::Remove(other.into())),
     };
-    assert!(matches!(released.target(), Target::Node(node) if *node == other.into()));
+    assert!(matches!(removal.target(), Target::Node(node) if *node == other.into()));
 }
 
 #[test]
-fn no_task_allows_the_steps_of_a_client() {
-    let server = NodeId::from_index(0);
-    let read = Verb::from(AddedStep::Request {
-        beside: server.into(),
-        operation: &Operation::Get { key: "x".into() },
-    });
+fn no_task_allows_the_steps_of_the_lab() {
+    let server = NodeId::from_index(0).into();
+    let read = Verb::RequestBeside {
+        beside: server,
+        operation: Operation::Get { key: "x".into() },
+    };
+    let timer = Verb::Timer {
+        node: server,
+        lasts: Span::from_millis(200),
+    };
+
     for verb in [
         read,
-        AddedStep::LoseReply {
-            beside: server.into(),
-        }
-        .into(),
+        Verb::LoseReply(server),
+        Verb::PlaceClient(server),
+        timer,
     ] {
-        for may in [
-            AllowedVerbs::Not(Vec::new()),
-            AllowedVerbs::Only(vec!["request", "drop"]),
-        ] {
-            assert!(!may.allows(verb_name(&verb, &[])));
-        }
+        let name = verb_name(&verb, &[]);
+        assert!(!AllowedVerbs::Not(Vec::new()).allows(name), "{name}");
+        assert!(
+            !AllowedVerbs::Only(vec!["request", "drop"]).allows(name),
+            "{name}"
+        );
+
+        let card = format!(
+            "id = 'c', text = 'T', ask = 'A', goal = {{ safe = true }}, allow = ['{name}']"
+        );
+        let errors = parse(&format!(
+            "title = 'T'\nlesson = {{ id = 'l', card = [{{ {card} }}] }}"
+        ))
+        .unwrap_err();
+        assert!(errors[0].message.contains(name), "{errors:?}");
     }
 }

@@ -14,7 +14,7 @@ use std::thread;
 use flotilla_raft::{LogIndex, NodeId, Payload, Rule, Span};
 use flotilla_simulator::check::{Linearizability, Monitor};
 use flotilla_simulator::scenario::settings::ALL_SETTINGS;
-use flotilla_simulator::scenario::{AddedStep, Run, Scenario, parse, verb_name, write};
+use flotilla_simulator::scenario::{Run, Scenario, VerbKey, verb_name, write};
 use flotilla_simulator::sim::kv::Store;
 use flotilla_simulator::sim::{Config, Happening, OperationFailure, Outcome, ReadMode, World};
 use generator::{EXCUSED, random_run, try_step, wait};
@@ -77,8 +77,8 @@ fn check_all(seeds: RangeInclusive<u64>, check: fn(u64)) {
 
 #[test]
 fn every_setting_and_verb_is_drawn_or_excused() {
-    let mut missing = BTreeSet::from_iter(all_verbs());
-    missing.insert(AddedStep::BESIDE.to_owned());
+    let mut missing = BTreeSet::from(VerbKey::ALL.map(|key| key.name().to_owned()));
+    missing.insert("beside".to_owned());
     missing.extend(
         ALL_SETTINGS
             .iter()
@@ -99,13 +99,6 @@ fn every_setting_and_verb_is_drawn_or_excused() {
         }
     }
     assert_eq!(missing, EXCUSED.iter().map(ToString::to_string).collect());
-}
-
-/// The error for an unknown key lists the keys for a step's time, and then the verbs.
-fn all_verbs() -> Vec<String> {
-    let errors = parse("title = 'T'\nstep = [{ qqqqqqqq = 1 }]").unwrap_err();
-    let keys = errors[0].message.split('`').skip(1).step_by(2);
-    Vec::from_iter(keys.skip_while(|&key| key != "put").map(str::to_owned))
 }
 
 #[test]

@@ -26,7 +26,6 @@ pub(super) fn is_routine(world: &World) -> bool {
         )
     };
     world.happenings().iter().all(moves_message)
-        && world.added_events().is_empty()
         && world.ended_legs().is_empty()
         && world.departed_legs().next().is_none()
 }

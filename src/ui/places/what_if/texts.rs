@@ -174,7 +174,6 @@ impl WhatIfTexts {
     pub(super) fn surprise(self, surprise: &Surprise) -> String {
         match *surprise {
             Surprise::Impossible(ref obstacle) => self.impossible(&obstacle.say(self.lang())),
-            Surprise::ImpossibleTimer(ref obstacle) => self.impossible(&obstacle.say(self.lang())),
             Surprise::Possible => self.possible().to_owned(),
             Surprise::OtherRole(server, MetRole::Leader) => self.leads_here(server),
             Surprise::OtherRole(server, MetRole::NotLeader) => self.follows_here(server),

@@ -104,7 +104,9 @@ pub fn item(verb: &'static str, lang: Lang) -> &'static str {
         VerbKey::AddLearner => MenuText::AddLearner,
         VerbKey::Remove => MenuText::Remove,
         VerbKey::Snapshot => MenuText::TakeSnapshot,
-        VerbKey::Expect => return verb,
+        VerbKey::Expect | VerbKey::LoseReply | VerbKey::PlaceClient | VerbKey::Timer => {
+            return verb;
+        }
     };
     menu.get(lang)
 }

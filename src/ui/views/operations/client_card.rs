@@ -6,7 +6,7 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::ClientView;
 use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::AddedStep;
+use flotilla_simulator::scenario::Verb;
 use yew::prelude::*;
 
 use super::client_texts::ClientTexts;
@@ -75,12 +75,7 @@ fn controls(client: &ClientView, on_act: &Callback<Act>, lang: Lang) -> Html {
     let beside = client.beside;
     let on_lose = on_act.reform(move |event: MouseEvent| {
         close_around(&event);
-        Act::Do(
-            AddedStep::LoseReply {
-                beside: beside.into(),
-            }
-            .into(),
-        )
+        Act::Do(Verb::LoseReply(beside.into()))
     });
 
     html! {

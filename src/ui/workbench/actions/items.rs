@@ -5,7 +5,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{NODES_MAX, NodeView, RoleView, WHOLE_LETTERS, shortened};
 use flotilla_app::settings::SettingsSubject;
-use flotilla_simulator::scenario::{AddedStep, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{Activity, ReadFrom};
 use yew::Callback;
 
@@ -220,10 +220,7 @@ impl ActionsProps {
 
         let is_set = chosen.is_some_and(|client| client.loses_reply);
         let reason = is_set.then(|| ClientTexts::new(self.menus.lang).will_lose_reply());
-        let lose = AddedStep::LoseReply {
-            beside: beside.into(),
-        }
-        .into();
+        let lose = Verb::LoseReply(beside.into());
         Some(
             self.menus
                 .item(self.texts().lose_reply(), lose)

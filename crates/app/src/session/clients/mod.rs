@@ -5,7 +5,7 @@ pub(crate) mod requests;
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::facts::{Holdup, blocked_hint, is_searching};
-use flotilla_simulator::scenario::{AddedStep, NodeSelector, Run, StepKind, Verb};
+use flotilla_simulator::scenario::{NodeSelector, Run, Verb};
 use flotilla_simulator::sim::{ReadFrom, RequestState, World};
 
 use crate::session::view::{CLIENTS_MAX, ClientView};
@@ -52,11 +52,10 @@ impl ClientChoice {
                     node: None,
                 },
                 Some(beside),
-            ) if has_lab_clients => AddedStep::Request {
+            ) if has_lab_clients => Verb::RequestBeside {
                 beside: beside.into(),
-                operation: &operation,
-            }
-            .into(),
+                operation,
+            },
             (verb, _) => verb,
         }
     }
@@ -105,12 +104,12 @@ pub(crate) fn uses_lab_clients(run: &Run) -> bool {
 /// The place of the script's last request. It does not depend on the playhead, so playing never switches the form.
 fn last_sender(run: &Run) -> Option<NodeId> {
     let mut steps = run.script().steps.iter().rev();
-    steps.find_map(|step| match step.verb.kind() {
-        StepKind::Added(AddedStep::Request {
+    steps.find_map(|step| match step.verb {
+        Verb::RequestBeside {
             beside: NodeSelector::Node(beside),
             ..
-        }) => Some(beside),
-        StepKind::Added(_) | StepKind::Released(_) => None,
+        } => Some(beside),
+        _ => None,
     })
 }
 

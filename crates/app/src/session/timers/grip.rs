@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use flotilla_raft::{NodeId, Term};
-use flotilla_simulator::scenario::{AddedStep, Step, Verb};
+use flotilla_simulator::scenario::{Step, Verb};
 
 use super::{KnownResult, TimerGrip, Timers};
 use crate::race::{RaceResult, RaceStrip, TimerLengths, fallen_sender};
@@ -67,7 +67,7 @@ impl Timers {
                 let lasts = grip.draft.take()?;
                 let timer = playback.run().world().running_timeout(node).ok()?;
                 let node = node.into();
-                return (lasts != timer.length()).then(|| AddedStep::Timer { node, lasts }.into());
+                return (lasts != timer.length()).then(|| Verb::Timer { node, lasts });
             }
         }
         None

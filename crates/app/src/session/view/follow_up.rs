@@ -2,7 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::wording::{Capital, TheClient};
-use flotilla_simulator::scenario::{AddedStep, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{ClientLetter, NodeChange};
 use flotilla_text::i18n::catalogue;
 
@@ -106,10 +106,7 @@ impl Remedy {
             },
             Self::Heal => Verb::Heal(None),
             Self::Retry(request) | Self::RetryOf(request, _) => Verb::Retry(request),
-            Self::LoseReply(beside) => AddedStep::LoseReply {
-                beside: beside.into(),
-            }
-            .into(),
+            Self::LoseReply(beside) => Verb::LoseReply(beside.into()),
             Self::WriteAs(beside, _)
             | Self::WriteToOldLeader(beside)
             | Self::WriteForCommit { beside, .. } => {

@@ -6,7 +6,7 @@ use crate::explain::facts::{NoWinnerCause, current_leader, running_servers};
 use crate::explain::observed::Observers;
 use crate::explain::state::election_loop;
 use crate::explain::wording::ElectionLoopCause;
-use crate::sim::{AddedEvent, Happening, Server, World};
+use crate::sim::{Happening, Server, World};
 
 /// After so many terms without a lasting leader, the next timeout tells the cause.
 const TROUBLED_TERMS: u32 = 3;
@@ -44,9 +44,7 @@ impl ElectionLoopWatch {
         let world = run.world;
         match world.happenings().first() {
             // A request changes nothing for the elections. Any other action may.
-            Some(Happening::Operation { .. }) if is_action => {}
-            None if is_action && matches!(world.added_events(), [AddedEvent::WillLoseReply(_)]) => {
-            }
+            Some(Happening::Operation { .. } | Happening::WillLoseReply(_)) if is_action => {}
             _ if is_action => *self = Self::default(),
             Some(Happening::HeartbeatTimeout(_)) if self.terms > 0 && has_lasting_leader(run) => {
                 *self = Self::default()

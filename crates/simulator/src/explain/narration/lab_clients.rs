@@ -6,19 +6,19 @@ use super::happenings::{of_operation, operation_text};
 use super::{Sentence, requests, short_form};
 use crate::explain::observed::{ClientNews, client_news};
 use crate::explain::wording::{AddedLine, Line, timeout_chosen};
-use crate::sim::{AddedEvent, ClientFinding, EventId, OperationRecord, OperationStep, World};
+use crate::sim::{ClientFinding, EventId, Happening, OperationRecord, OperationStep, World};
 
-/// The sentences for what no happening of the last event tells.
+/// The sentences about the steps and the news of the clients in the last event.
 pub(super) fn of_event(world: &World) -> Vec<Sentence> {
     let of_steps = world
-        .added_events()
+        .happenings()
         .iter()
-        .filter_map(|event| match *event {
-            AddedEvent::WillLoseReply(beside) => {
+        .filter_map(|happening| match *happening {
+            Happening::WillLoseReply(beside) => {
                 Some(AddedLine::WillLoseReply(world.letter_beside(beside)))
             }
-            AddedEvent::TimeoutChosen(server, lasts) => timeout_chosen(server, lasts, world),
-            AddedEvent::Client(_) => None,
+            Happening::TimeoutChosen(server, lasts) => timeout_chosen(server, lasts, world),
+            _ => None,
         });
     let lines = client_news(world).filter_map(|(request, news)| of_news(request, news, world));
     of_steps.chain(lines).map(Sentence::Added).collect()

@@ -118,9 +118,7 @@ impl MilestoneWatch {
                 .into_iter()
                 .map(Sentence::Added),
         );
-        if !world.added_events().is_empty() {
-            told.extend(super::lab_clients::of_event(world));
-        }
+        told.extend(super::lab_clients::of_event(world));
         if !self.changes.is_empty()
             && let Some(lost) = self.changes.take_superseded(run.witness)
             && !lost.servers.is_empty()

@@ -417,6 +417,7 @@ pub(super) fn of_action(world: &World) -> Option<Line> {
             Some(line)
         }
         [Happening::Lost(..), _, ..] | [] => None,
+        [Happening::WillLoseReply(_) | Happening::TimeoutChosen(..)] => None,
         [first, ..] => super::deeds::logged(first, world),
     }
 }

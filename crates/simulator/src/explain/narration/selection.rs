@@ -373,6 +373,10 @@ const fn is_never_told(happening: &Happening) -> bool {
             | Happening::Durable { .. }
             | Happening::Applied { .. }
             | Happening::Rule(_, Rule::MatchAdvanced { .. })
+            // `lab_clients` tells these.
+            | Happening::Client(_)
+            | Happening::WillLoseReply(_)
+            | Happening::TimeoutChosen(..)
     )
 }
 

@@ -13,8 +13,8 @@ use super::majority::log_end;
 use super::{FaultHistory, FaultKind, Initiator, Leadership, Occasion, TimeoutChoice};
 use crate::explain::wording::{CauseNote, InWords, Several, timer_left};
 use crate::sim::{
-    Action, AddedEvent, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX,
-    Server, SpanRange, World,
+    Action, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX, Server,
+    SpanRange, World,
 };
 
 /// A link or a disk is slow if this many trips or writes fill an election timeout. A vote needs two of each.
@@ -119,13 +119,13 @@ impl Chronicle {
 
         self.is_delayed_arrival = false;
         let fault = Occasion::now(world, action.unwrap_or(Initiator::RandomFault));
-        for event in world.added_events() {
-            match *event {
-                AddedEvent::WillLoseReply(beside) => {
+        for happening in world.happenings() {
+            match *happening {
+                Happening::WillLoseReply(beside) => {
                     let note = CauseNote::LosesReply(world.letter_beside(beside));
                     self.faults.mark(FaultKind::LosesReply(beside), note, fault);
                 }
-                AddedEvent::TimeoutChosen(server, lasts) => self.leadership.note_choice(
+                Happening::TimeoutChosen(server, lasts) => self.leadership.note_choice(
                     server,
                     TimeoutChoice {
                         occasion: fault,
@@ -133,11 +133,6 @@ impl Chronicle {
                         left: timer_left(server, world).unwrap_or_default(),
                     },
                 ),
-                AddedEvent::Client(_) => {}
-            }
-        }
-        for happening in world.happenings() {
-            match *happening {
                 Happening::Sent(_) => {}
                 Happening::Delivered(ref head) => {
                     self.exchanges.note(head, None, world);

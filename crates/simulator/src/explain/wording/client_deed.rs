@@ -4,7 +4,7 @@ use flotilla_text::i18n::{Lang, say};
 
 use super::{EventLine, TheClient, on_one_line, short_form};
 use crate::sim::kv::Operation;
-use crate::sim::{AddedEvent, ClientLetter, Happening, OperationStep, World};
+use crate::sim::{ClientLetter, Happening, OperationStep, World};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientDeed {
@@ -16,16 +16,16 @@ pub enum ClientDeed {
 impl ClientDeed {
     /// The world's last event must be an action.
     pub fn of_event(world: &World) -> Option<Self> {
-        if let [AddedEvent::WillLoseReply(beside)] = *world.added_events() {
-            return Some(Self::LosesReply(world.letter_beside(beside)));
-        }
-
-        let Happening::Operation { number, step } = *world.happenings().first()? else {
-            return None;
-        };
-        match step {
-            OperationStep::Asked(_) => Self::of_request(number, world),
-            OperationStep::Retried => Self::of_retry(number, world),
+        match *world.happenings().first()? {
+            Happening::WillLoseReply(beside) => Some(Self::LosesReply(world.letter_beside(beside))),
+            Happening::Operation {
+                number,
+                step: OperationStep::Asked(_),
+            } => Self::of_request(number, world),
+            Happening::Operation {
+                number,
+                step: OperationStep::Retried,
+            } => Self::of_retry(number, world),
             _ => None,
         }
     }

@@ -6,7 +6,7 @@ use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 use super::operations::OperationLine;
 use super::{AddedLine, Say};
 use crate::sim::{
-    AddedEvent, ClientEvent, ClientFinding, EventKind, Happening, Importance, LegEnd, Server, World,
+    ClientEvent, ClientFinding, EventKind, Happening, Importance, LegEnd, Server, World,
 };
 
 /// A line of the event log. It keeps the data for its sentence, so the reader can choose the language later.
@@ -25,8 +25,8 @@ enum EventLineContent {
     Operation(OperationLine),
     /// The crash of a leader, and the membership changes that waited there.
     Crash(NodeId, Vec<MembershipChange>),
-    /// An act of a user or a script, or an added event.
-    Act(Translated),
+    /// An act of a user or a script, or a happening whose sentence takes facts from the world.
+    Worded(Translated),
 }
 
 impl EventLine {
@@ -42,7 +42,7 @@ impl EventLine {
                 let happenings = [Happening::Crashed(*server)].into_iter().chain(drops);
                 paragraph(happenings.map(|happening| happening.say(lang)), lang)
             }
-            EventLineContent::Act(texts) => texts.get(lang),
+            EventLineContent::Worded(texts) => texts.get(lang),
         }
     }
 
@@ -52,14 +52,14 @@ impl EventLine {
             node: None,
             kind: EventKind::Fault,
             routine: false,
-            content: EventLineContent::Act(Translated::new(text)),
+            content: EventLineContent::Worded(Translated::new(text)),
         }
     }
 
     /// If the world's last event has changed a timer, names that act by the time that is left. Its step knows only the
     /// whole timeout, which the user has neither typed nor seen.
     pub fn of_timer_change(world: &World) -> Option<Self> {
-        let [AddedEvent::TimeoutChosen(server, _)] = *world.added_events() else {
+        let [Happening::TimeoutChosen(server, _)] = *world.happenings() else {
             return None;
         };
         let left = timer_left(server, world)?;
@@ -67,35 +67,12 @@ impl EventLine {
             say!(lang, "set the timer of {server} to {left}", server, left)
         }))
     }
-
-    fn at(self, server: NodeId) -> Self {
-        Self {
-            node: Some(server),
-            ..self
-        }
-    }
 }
 
 /// All lines of the world's last event.
 pub fn event_lines(world: &World) -> impl Iterator<Item = EventLine> {
     let happenings = world.happenings().iter();
-    let added = world.added_events().iter();
-    happenings
-        .filter_map(|happening| event_line(happening, world))
-        .chain(added.filter_map(|event| added_event_line(event, world)))
-}
-
-/// `None` if a happening of the same event says the same.
-pub(crate) fn added_event_line(event: &AddedEvent, world: &World) -> Option<EventLine> {
-    let (server, line) = match *event {
-        AddedEvent::TimeoutChosen(server, lasts) => (server, timeout_chosen(server, lasts, world)?),
-        AddedEvent::WillLoseReply(beside) => (
-            beside,
-            AddedLine::WillLoseReply(world.letter_beside(beside)),
-        ),
-        AddedEvent::Client(ref event) => return client_line(event, world),
-    };
-    Some(EventLine::of_texts(move |lang| line.say(lang)).at(server))
+    happenings.filter_map(|happening| event_line(happening, world))
 }
 
 /// Both times are true ones, and `lasts` is on the server's clock. `None` if the timer does not run.
@@ -119,14 +96,18 @@ const fn in_whole_millis(span: Span) -> Span {
     Span::from_millis((span.0 + 500) / 1_000)
 }
 
-fn client_line(event: &ClientEvent, world: &World) -> Option<EventLine> {
+fn worded(line: AddedLine) -> EventLineContent {
+    EventLineContent::Worded(Translated::new(move |lang| line.say(lang)))
+}
+
+fn of_client(event: &ClientEvent, world: &World) -> Option<EventLineContent> {
     let letter = |request| Some(world.lab_client_of(request)?.letter);
-    let line = match *event {
+    let texts = match *event {
         ClientEvent::Lost(ref leg, _) => {
             let client = letter(leg.operation)?;
             let server = leg.server()?;
             let is_reply = leg.to == LegEnd::Client;
-            let line = EventLine::of_texts(move |lang| {
+            Translated::new(move |lang| {
                 if is_reply {
                     say!(
                         lang,
@@ -142,39 +123,33 @@ fn client_line(event: &ClientEvent, world: &World) -> Option<EventLine> {
                         server
                     )
                 }
-            });
-            return Some(line.at(server));
+            })
         }
         ClientEvent::ConnectsInVain { request, server } => {
             let letter = letter(request)?;
-            let line = EventLine::of_texts(move |lang| {
+            Translated::new(move |lang| {
                 say!(
                     lang,
                     "Client {letter} tries to connect to {server}, but the link is cut.",
                     letter,
                     server
                 )
-            });
-            line.at(server)
+            })
         }
         ClientEvent::Finds {
             request,
             finding: ClientFinding::Unreachable(server),
             ..
         } => {
-            let line = AddedLine::CannotConnect(letter(request)?, server, request);
-            EventLine::of_texts(move |lang| line.say(lang)).at(server)
+            return Some(worded(AddedLine::CannotConnect(
+                letter(request)?,
+                server,
+                request,
+            )));
         }
-        // Every other finding comes with a step of its operation.
         ClientEvent::Finds { .. } => return None,
     };
-
-    // A search repeats these for as long as the link is cut.
-    Some(EventLine {
-        kind: EventKind::Client,
-        routine: true,
-        ..line
-    })
+    Some(EventLineContent::Worded(texts))
 }
 
 /// Returns the line for a happening of the world's last event; `None` for disk writes, and if another happening of the
@@ -182,20 +157,23 @@ fn client_line(event: &ClientEvent, world: &World) -> Option<EventLine> {
 pub fn event_line(happening: &Happening, world: &World) -> Option<EventLine> {
     let facts = happening.facts();
     let importance = importance_in_context(happening, world).unwrap_or(facts.importance);
-    let (node, content) = match *happening {
+    let mut node = facts.site.node();
+    let content = match *happening {
         _ if importance == Importance::Silent => return None,
-        Happening::Crashed(id) if let Some(server) = world.server(id) => (
-            Some(id),
-            EventLineContent::Crash(id, server.lost_changes.clone()),
-        ),
+        Happening::Crashed(id) if let Some(server) = world.server(id) => {
+            EventLineContent::Crash(id, server.lost_changes.clone())
+        }
         Happening::Operation { number, step } => {
             let line = OperationLine::of(number, step, world)?;
-            (line.node(), EventLineContent::Operation(line))
+            node = line.node();
+            EventLineContent::Operation(line)
         }
-        _ => (
-            facts.site.node(),
-            EventLineContent::Happening(happening.clone()),
-        ),
+        Happening::Client(ref event) => of_client(event, world)?,
+        Happening::WillLoseReply(beside) => {
+            worded(AddedLine::WillLoseReply(world.letter_beside(beside)))
+        }
+        Happening::TimeoutChosen(server, lasts) => worded(timeout_chosen(server, lasts, world)?),
+        _ => EventLineContent::Happening(happening.clone()),
     };
     Some(EventLine {
         node,

@@ -104,8 +104,11 @@ impl Say for Happening {
             ),
             // `event_line` makes no line for these.
             Self::Wrote { .. } | Self::Durable { .. } | Self::WroteSnapshot { .. } => String::new(),
-            // `OperationLine` has the sentence, because it needs the client's name.
-            Self::Operation { .. } => String::new(),
+            // `event_line` has these sentences, because they need a client's name or a server's clock.
+            Self::Operation { .. }
+            | Self::Client(_)
+            | Self::WillLoseReply(_)
+            | Self::TimeoutChosen(..) => String::new(),
             Self::Crashed(node) => say!(lang, "{server} crashes.", server = node),
             Self::Restarted(node) => say!(lang, "{server} restarts from its disk.", server = node),
             Self::Paused(node) => say!(lang, "{server} is paused." as "event", server = node),

@@ -2,8 +2,8 @@
 
 use flotilla_text::i18n::Lang;
 
-use super::{added_event_line, event_line, leg_words};
-use crate::sim::{AddedEvent, Happening, Host, OperationStep, World};
+use super::{event_line, leg_words};
+use crate::sim::{Happening, Host, OperationStep, World};
 
 /// The part of an event that affects one host.
 pub struct HostEvent<'w> {
@@ -16,21 +16,7 @@ pub struct HostEvent<'w> {
 
 /// The parts of the world's last event, in the order in which it reaches their hosts.
 pub fn by_host(world: &World, lang: Lang) -> Vec<HostEvent<'_>> {
-    let mut parts = split(world, lang, true);
-    for event in world.added_events() {
-        match *event {
-            // This event has no other part.
-            AddedEvent::TimeoutChosen(server, _) => parts.push(HostEvent {
-                host: Host::Node(server),
-                happenings: Vec::new(),
-                has_leg: false,
-                texts: Vec::from_iter(added_event_line(event, world).map(|line| line.text(lang))),
-            }),
-            // These take place in the network.
-            AddedEvent::WillLoseReply(_) | AddedEvent::Client(_) => {}
-        }
-    }
-    parts
+    split(world, lang, true)
 }
 
 /// Like [`by_host`], for a diagram whose arrows have their own texts. A host tells what it sends only if it has nothing

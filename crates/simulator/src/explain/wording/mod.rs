@@ -35,7 +35,7 @@ pub use client_deed::ClientDeed;
 pub use disproof::command_with_result;
 pub use election_loop::{ElectionLoopCause, LoopCondition};
 pub use event_log::{EventLine, event_line, event_lines};
-pub(crate) use event_log::{added_event_line, timeout_chosen, timer_left};
+pub(crate) use event_log::{timeout_chosen, timer_left};
 use flotilla_raft::{Configuration, NodeSet};
 use flotilla_text::i18n::{Lang, list_with_and, say};
 pub(crate) use happenings::percent;

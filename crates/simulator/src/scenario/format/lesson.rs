@@ -788,9 +788,11 @@ fn feedback(reader: &mut FileReader<'_>, value: TomlValue<'_>, context: &str) ->
 
 fn verbs(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<&'static str>> {
     let names = reader.array(value, "an array of verbs such as [\"crash\"]")?;
+    let keys = VerbKey::ALL.into_iter().filter(|key| key.is_for_tasks());
+    let offered = Vec::from_iter(keys.map(VerbKey::name));
     names
         .iter()
-        .map(|name| reader.choice(name, "verb", &verbs::NAMES, |name| name))
+        .map(|name| reader.choice(name, "verb", &offered, |name| name))
         .collect()
 }
 

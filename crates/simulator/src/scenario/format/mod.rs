@@ -60,7 +60,6 @@ use reader::{FileReader, MAX_INTEGER, TomlTable, TomlValue};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 pub use values::{probability, text as quoted};
-pub(crate) use verbs::names_added_step;
 pub use verbs::{VerbKey, verb_name};
 pub use write::write;
 

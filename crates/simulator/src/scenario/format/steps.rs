@@ -99,8 +99,7 @@ fn step(
     previous: &mut Time,
     more: &[&'static str],
 ) -> Option<(Vec<Step>, bool)> {
-    let added = verbs::ADDED.map(|(key, _)| key);
-    let keys = [&TIME_KEYS, more, &verbs::NAMES, &added].concat();
+    let keys = [&TIME_KEYS, more, &verbs::NAMES].concat();
     let table = reader.table(value, "in [[step]]", &keys)?;
     let at = time(reader, &table, *previous);
     *previous = at;

@@ -13,7 +13,6 @@ use super::values::{
 use super::write::expect::expectation as expected;
 use super::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, config, expect, node_settings};
 use crate::scenario::script::{InFlight, Links, NodeSelector, NodeWord, Selector, Verb};
-use crate::scenario::{AddedStep, StepKind};
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::{Activity, ENDLESS, LoadConfig, NetworkChange};
 
@@ -32,13 +31,15 @@ macro_rules! verbs {
         pub enum VerbKey { $($name),+ }
 
         impl VerbKey {
+            pub const ALL: [Self; NAMES.len()] = [$(Self::$name),+];
+
             /// The key in a file.
             pub const fn name(self) -> &'static str {
                 NAMES[self as usize]
             }
 
             pub fn named(name: &str) -> Option<Self> {
-                [$(Self::$name),+].iter().copied().find(|key| key.name() == name)
+                Self::ALL.into_iter().find(|key| key.name() == name)
             }
 
             /// The other verbs whose effects this verb can have. A task that forbids one of them forbids this verb,
@@ -53,11 +54,11 @@ macro_rules! verbs {
 
         /// The key of a verb and its value as TOML.
         pub(super) fn written(verb: &Verb, $clients: &[String]) -> (&'static str, String) {
-            if let StepKind::Added(step) = verb.kind() {
-                return written_added_step(&step);
-            }
             match verb {
                 $($verb => ($key, $value),)+
+                Verb::RequestBeside { beside, operation } => {
+                    (VerbKey::Request.name(), request_text(operation, BESIDE, Some(*beside)))
+                }
                 // It has the key of the change that it asks for.
                 Verb::Ask { leader, change } => {
                     let (key, nodes) = written(change, $clients);
@@ -132,7 +133,14 @@ verbs! {
         |r, v, _| r.boolean(v).map(Verb::ManualTimeouts), Verb::ManualTimeouts(is_on) => is_on.to_string();
     Hold "hold" includes [Delay]:
         |r, v, _| in_flight(r, v, "in `hold`").map(Verb::Hold), Verb::Hold(filter) => in_flight_keys(filter).inline();
+    LoseReply "lose_reply" includes []: |r, v, _| r.one(v).map(Verb::LoseReply), Verb::LoseReply(beside) => one(*beside);
+    PlaceClient "client_beside" includes []: |r, v, _| r.one(v).map(Verb::PlaceClient), Verb::PlaceClient(beside) => one(*beside);
+    Timer "timer" includes []: |r, v, _| timer(r, v),
+        Verb::Timer { node, lasts } => inline([("node", one(*node)), ("lasts", duration(*lasts))]);
 }
+
+/// The key of a `request` that names the place of its client.
+const BESIDE: &str = "beside";
 
 impl VerbKey {
     /// The verbs for which the screen of a challenge has controls.
@@ -151,6 +159,11 @@ impl VerbKey {
         Self::Heal,
     ];
 
+    /// `false` for the verbs that only the lab offers. A task cannot name them, and never allows them.
+    pub(crate) const fn is_for_tasks(self) -> bool {
+        !matches!(self, Self::LoseReply | Self::PlaceClient | Self::Timer)
+    }
+
     /// `true` if a task allows the verb only by naming it. These verbs change how timers and clients work, which would
     /// make many tasks trivial.
     pub(crate) const fn must_be_named(self) -> bool {
@@ -168,52 +181,15 @@ impl VerbKey {
 
 /// The key of a verb in a file, or `beside` for a request with that key. `clients` are the names in its scenario.
 pub fn verb_name(verb: &Verb, clients: &[String]) -> &'static str {
-    match verb.kind() {
-        StepKind::Added(step) => step.name(),
-        StepKind::Released(verb) => written(verb, clients).0,
+    match verb {
+        Verb::RequestBeside { .. } => BESIDE,
+        _ => written(verb, clients).0,
     }
-}
-
-/// The added steps that have a key of their own, which the released [`VerbKey`] lacks.
-pub(super) const ADDED: [(&str, Read); 3] = [
-    (AddedStep::LOSE_REPLY, |reader, value, _| {
-        let beside = reader.one(value)?;
-        Some(AddedStep::LoseReply { beside }.into())
-    }),
-    (AddedStep::CLIENT_BESIDE, |reader, value, _| {
-        let beside = reader.one(value)?;
-        Some(AddedStep::PlaceClient { beside }.into())
-    }),
-    (AddedStep::TIMER, |reader, value, _| timer(reader, value)),
-];
-
-/// `true` if [`verb_name`] gives this name to an added step.
-pub(crate) fn names_added_step(name: &str) -> bool {
-    name == AddedStep::BESIDE || ADDED.iter().any(|&(key, _)| key == name)
 }
 
 /// The function that reads the verb with this key.
 pub(super) fn reader_of(key: &str) -> Option<Read> {
-    match ADDED.iter().find(|(added, _)| *added == key) {
-        Some(&(_, read)) => Some(read),
-        None => Some(READERS[VerbKey::named(key)? as usize]),
-    }
-}
-
-fn written_added_step(step: &AddedStep<'_>) -> (&'static str, String) {
-    match *step {
-        AddedStep::Request { beside, operation } => (
-            VerbKey::Request.name(),
-            request_text(operation, step.name(), Some(beside)),
-        ),
-        AddedStep::LoseReply { beside } | AddedStep::PlaceClient { beside } => {
-            (step.name(), one(beside))
-        }
-        AddedStep::Timer { node, lasts } => (
-            step.name(),
-            inline([("node", one(node)), ("lasts", duration(lasts))]),
-        ),
-    }
+    Some(READERS[VerbKey::named(key)? as usize])
 }
 
 fn inline<const KEYS: usize>(pairs: [(&'static str, String); KEYS]) -> String {
@@ -271,10 +247,10 @@ fn operation_text(
 /// Reads a request. The name of its operation holds the key, as in `{ put = "x", value = "1" }`.
 fn request(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
     const KEYS: [&str; 6] = ["put", "get", "delete", "cas", "expect", "value"];
-    let keys = [KEYS.as_slice(), &["node", AddedStep::BESIDE]].concat();
+    let keys = [KEYS.as_slice(), &["node", BESIDE]].concat();
     let table = reader.table(value, "in `request`", &keys)?;
     let node = table.get("node").and_then(|node| reader.one(node));
-    let beside = table.get(AddedStep::BESIDE);
+    let beside = table.get(BESIDE);
     if let (Some(beside), Some(_)) = (beside, node) {
         let message = "a client `beside` a server chooses by itself which server to ask; remove either `beside` or `node`";
         return reader.refuse(beside, message);
@@ -303,11 +279,7 @@ fn request(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
         }
     };
     Some(match beside {
-        Some(beside) => AddedStep::Request {
-            beside,
-            operation: &operation,
-        }
-        .into(),
+        Some(beside) => Verb::RequestBeside { beside, operation },
         None => Verb::Request { operation, node },
     })
 }
@@ -632,11 +604,10 @@ fn timer(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
     let node = node.and_then(|node| reader.one(node));
     let lasts = reader.required(&table, "lasts", "\"169ms\"");
     let lasts = lasts.and_then(|lasts| reader.span(lasts));
-    let step = AddedStep::Timer {
+    Some(Verb::Timer {
         node: node?,
         lasts: lasts?,
-    };
-    Some(step.into())
+    })
 }
 
 fn load(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<LoadConfig> {

@@ -17,7 +17,6 @@ pub use picture::{CardPicture, Focus, PicturePart, PictureParts, SketchedServer,
 pub use points::Points;
 
 use super::VerbKey;
-use super::format::names_added_step;
 use super::script::{Expectation, NodeSelector, Scenario, Step};
 use crate::sim::Config;
 
@@ -306,12 +305,11 @@ impl AllowedVerbs {
     pub fn allows(&self, verb: &str) -> bool {
         match self {
             Self::Only(these) => these.contains(&verb),
-            Self::Not(_) if names_added_step(verb) => false,
-            Self::Not(_) if VerbKey::named(verb).is_some_and(VerbKey::must_be_named) => false,
-            Self::Not(these) => {
-                let included = VerbKey::named(verb).map_or(&[][..], VerbKey::includes);
-                !these.contains(&verb) && !included.iter().any(|key| these.contains(&key.name()))
-            }
+            Self::Not(these) => VerbKey::named(verb).is_some_and(|key| {
+                let mut effects = key.includes().iter().chain([&key]);
+                let is_forbidden = effects.any(|effect| these.contains(&effect.name()));
+                key.is_for_tasks() && !key.must_be_named() && !is_forbidden
+            }),
         }
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{Span, Time};
 
-use super::{Run, StepAction};
+use super::Run;
 use crate::scenario::script::{Step, Verb};
 use crate::scenario::{MAX_DURATION, MAX_STEPS};
 use crate::sim::obstacle::Obstacle;
@@ -56,9 +56,9 @@ impl Run {
 
     /// Finishes the step before, and checks that this one is possible.
     fn prepare(&mut self, verb: &Verb, seen: &mut dyn FnMut(&Self)) -> Result<(), Obstacle> {
-        self.world
-            .check_simulated()
-            .map_err(|_| Obstacle::Recorded)?;
+        if self.world.coverage().is_some() {
+            return Err(Obstacle::Recorded);
+        }
         // A file must be able to hold every act.
         if self.scenario.steps.len() + self.scenario.card_steps.len() >= MAX_STEPS {
             return Err(Obstacle::TooManyActs(MAX_STEPS));
@@ -69,10 +69,10 @@ impl Run {
         self.finish_step(seen);
         // This takes messages to a paused node out of flight, so that the check does not find them.
         self.world.next_time();
-        let actions = StepAction::all_of(verb, &self.world)?;
+        let actions = verb.actions(&self.world)?;
         actions
             .iter()
-            .try_for_each(|action| action.check(&self.world))
+            .try_for_each(|action| self.world.allows(action))
     }
 
     /// At the end of a scenario, its checks are done. An act there happens 1 µs later.

@@ -7,7 +7,7 @@ use flotilla_raft::{NodeId, Span, Time};
 
 use super::ClientEvent;
 use crate::sim::queue::Trigger;
-use crate::sim::{Leg, LegEnd, LossCause, Server, SpanRange, World};
+use crate::sim::{Happening, Leg, LegEnd, LossCause, Server, SpanRange, World};
 
 impl World {
     /// The link on which a leg of a lab's client travels. Its ends are equal between the client and its neighbour.
@@ -112,7 +112,7 @@ impl World {
         if self.is_of_last_attempt(&leg) {
             self.lab_clients.trail_mut(leg.operation).lost = Some((leg.clone(), cause, self.now));
         }
-        self.emit_at_client(ClientEvent::Lost(leg, cause));
+        self.emit(Happening::Client(ClientEvent::Lost(Box::new(leg), cause)));
     }
 }
 

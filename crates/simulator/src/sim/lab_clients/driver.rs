@@ -1,76 +1,28 @@
 //! The world around the lab's clients: it gives them presses, replies and alarms, and carries out their effects.
 
-use std::hash::Hash;
-
 use flotilla_raft::NodeId;
 
 use super::client::{ClientEffect, Sought};
 use super::search::{ClientContext, first_pause};
 use super::{ClientEvent, ClientFinding, RequestTrail};
 use crate::sim::kv::{ClientId, Operation};
-use crate::sim::obstacle::Obstacle;
 use crate::sim::queue::Trigger;
 use crate::sim::{
-    AddedEvent, Leg, LegEnd, LegLoad, OperationAnswer, OperationStep, Outcome, ReadFrom,
+    Happening, Leg, LegEnd, LegLoad, OperationAnswer, OperationStep, Outcome, ReadFrom,
     RequestState, World,
 };
 
-/// An action at a client. The released `Action` has no variant for it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ClientAction {
-    Request(Operation),
-    /// The network loses the next result on its way to the client. Refusals pass.
-    LoseReply,
-}
-
 impl World {
-    pub(crate) fn allows_at_client(
-        &self,
-        beside: NodeId,
-        action: &ClientAction,
-    ) -> Result<(), Obstacle> {
-        self.allows_client(beside)?;
-        match action {
-            ClientAction::Request(_) => self.must_take_request(None),
-            ClientAction::LoseReply => Ok(()),
-        }
-    }
-
-    pub(crate) fn allows_client(&self, beside: NodeId) -> Result<(), Obstacle> {
-        if self.replay.is_some() {
-            return Err(Obstacle::Recorded);
-        }
-        self.must_exist(beside)
-    }
-
-    /// Placing a client is no event, and changes no run.
-    pub(crate) fn place_client(&mut self, beside: NodeId) -> Result<(), Obstacle> {
-        self.allows_client(beside)?;
+    pub(in crate::sim) fn place_client(&mut self, beside: NodeId) {
         self.lab_clients.at(beside);
-        Ok(())
     }
 
-    /// Takes the action as an event of its own.
-    pub(crate) fn act_at_client(
-        &mut self,
-        beside: NodeId,
-        action: ClientAction,
-    ) -> Result<(), Obstacle> {
-        self.allows_at_client(beside, &action)?;
-        self.begin_action();
-        beside.hash(&mut self.digest);
-        match action {
-            ClientAction::Request(operation) => self.press(beside, operation),
-            ClientAction::LoseReply => {
-                self.lab_clients.at(beside).loses_reply = true;
-                self.added.push(AddedEvent::WillLoseReply(beside));
-            }
-        }
-        self.end_event();
-        Ok(())
+    pub(in crate::sim) fn lose_next_reply(&mut self, beside: NodeId) {
+        self.lab_clients.at(beside).loses_reply = true;
+        self.emit(Happening::WillLoseReply(beside));
     }
 
-    fn press(&mut self, beside: NodeId, operation: Operation) {
+    pub(in crate::sim) fn press(&mut self, beside: NodeId, operation: Operation) {
         let is_read = operation.is_read();
         let sought = if is_read && self.proxy.config.reads == ReadFrom::Followers {
             Sought::Follower
@@ -215,7 +167,10 @@ impl World {
                 }
             } else if let Some(&request) = client.search(sought).unsent.first() {
                 client.connect_in_vain(sought, self.now);
-                self.emit_at_client(ClientEvent::ConnectsInVain { request, server });
+                self.emit(Happening::Client(ClientEvent::ConnectsInVain {
+                    request,
+                    server,
+                }));
             }
         }
         self.set_client_alarm(beside);
@@ -243,11 +198,11 @@ impl World {
                     for other in self.searching_with(beside, finding) {
                         self.lab_clients.trail_mut(other).note(finding, self.now);
                     }
-                    self.emit_at_client(ClientEvent::Finds {
+                    self.emit(Happening::Client(ClientEvent::Finds {
                         request,
                         finding,
                         is_new,
-                    });
+                    }));
                 }
                 ClientEffect::Retries(number) => {
                     self.lab_clients.trail_mut(number).is_retried = true;

@@ -2,7 +2,7 @@
 
 use flotilla_raft::NodeId;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ClientFinding {
     /// The server has executed a write, which only a leader does.
     Served(NodeId),

@@ -11,7 +11,6 @@ mod letter;
 mod search;
 
 pub use client::{CONNECT_TIMEOUT, LabClient};
-pub use driver::ClientAction;
 pub use finding::ClientFinding;
 use flotilla_raft::{NodeId, NodeSet, Role, Time};
 pub use letter::ClientLetter;
@@ -20,10 +19,10 @@ use search::SHORT_PAUSES;
 pub use search::{SearchWait, longest_pause};
 
 use super::kv::ClientId;
-use super::{EventId, Leg, LegLoad, LossCause, RequestState, Server, Stream, World};
+use super::{EventId, Happening, Leg, LegLoad, LossCause, RequestState, Server, Stream, World};
 
 /// Something that happens to a client.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ClientEvent {
     /// If several requests search together, this names the oldest.
     Finds {
@@ -36,7 +35,7 @@ pub enum ClientEvent {
     ConnectsInVain { request: u64, server: NodeId },
     /// The cause is `Cut`, or `Dropped` for `lose_reply`. The leg is not among the ended ones. A reply that meets a cut
     /// link is lost in the event that sends it, and is not among the departed ones either.
-    Lost(Leg, LossCause),
+    Lost(Box<Leg>, LossCause),
 }
 
 /// The reason why a search cannot succeed at present.
@@ -180,10 +179,20 @@ impl World {
         Some(owner.client.letter)
     }
 
+    /// The effects of the last event on the lab's clients.
+    pub fn client_events(&self) -> impl Iterator<Item = &ClientEvent> {
+        self.happenings()
+            .iter()
+            .filter_map(|happening| match happening {
+                Happening::Client(event) => Some(event),
+                _ => None,
+            })
+    }
+
     /// The legs that the network lost in the last event.
     pub fn lost_legs(&self) -> impl Iterator<Item = (&Leg, LossCause)> {
         self.client_events().filter_map(|event| match event {
-            ClientEvent::Lost(leg, cause) => Some((leg, *cause)),
+            ClientEvent::Lost(leg, cause) => Some((&**leg, *cause)),
             _ => None,
         })
     }

@@ -10,7 +10,6 @@ use std::sync::Arc;
 
 use flotilla_raft::{Configuration, HardState, LogIndex, NodeId, NodeSet, Term, Time};
 
-use super::action::ActionError;
 use super::config::Config;
 use super::event::{EventId, Happening, LossCause, MessageHead, MessageSummary};
 use super::network::Flight;
@@ -18,7 +17,6 @@ use super::recording::{
     Coverage, NodeEvent, NodeState, Observation, Observed, ObservedMessage, Recording,
 };
 use super::world::World;
-use crate::sim::obstacle::Obstacle;
 
 /// The progress of a replay.
 #[derive(Clone, Debug)]
@@ -129,17 +127,6 @@ impl World {
     pub(super) fn observed_configuration(&self, id: NodeId) -> Option<Configuration> {
         let replay = self.replay.as_ref()?;
         Some(replay.nodes[id.index()].configuration)
-    }
-
-    /// Checks that users can act on this world.
-    ///
-    /// # Errors
-    /// If the world replays a recording.
-    pub fn check_simulated(&self) -> Result<(), ActionError> {
-        match self.replay {
-            Some(_) => Err(Obstacle::Recorded.into()),
-            None => Ok(()),
-        }
     }
 
     pub(super) fn next_observation(&self) -> Option<Time> {

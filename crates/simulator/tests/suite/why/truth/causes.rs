@@ -5,7 +5,7 @@ use flotilla_simulator::explain::answer::Cause;
 use flotilla_simulator::explain::observed::Initiator;
 use flotilla_simulator::explain::wording::CauseNote;
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{AddedEvent, Happening, OperationStep, ReadMode, Server, World};
+use flotilla_simulator::sim::{Happening, OperationStep, ReadMode, Server, World};
 
 use super::claims::{Finding, claims_of};
 use super::history::{Truth, now};
@@ -50,7 +50,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     LuckyTimer(server) => [now!(at, Happening::ElectionTimeout(id) if id == server) && step_of(at, at.world.events()).is_none()
         && !was_chosen(at, server)],
     TimeoutChosen(server, lasts, left) => [
-        at.world.added_events() == [AddedEvent::TimeoutChosen(server, lasts)],
+        at.world.happenings() == [Happening::TimeoutChosen(server, lasts)],
         at.server(server).election_timer().is_some_and(|timer| timer.fires.0.abs_diff((at.world.now() + left).0) <= 500),
     ],
     Campaigned(server, wanted) => [now!(at, Happening::Rule(id, Rule::StartElection { term } | Rule::StartPreVote { campaign_term: term }) if (id, term) == (server, wanted) || !at.has_rafts_rules())],
@@ -85,8 +85,8 @@ fn was_chosen(at: &Truth<'_>, server: NodeId) -> bool {
     let ended = timer(&at.worlds[at.world.events() as usize - 1].0);
     before
         .take_while(|(world, _)| timer(world) == ended)
-        .flat_map(|(world, _)| world.added_events())
-        .any(|event| matches!(*event, AddedEvent::TimeoutChosen(id, _) if id == server))
+        .flat_map(|(world, _)| world.happenings())
+        .any(|event| matches!(*event, Happening::TimeoutChosen(id, _) if id == server))
 }
 
 fn differs_from_raft(at: &Truth<'_>) -> bool {
