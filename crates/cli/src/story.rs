@@ -6,7 +6,7 @@ use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::explain::wording::on_one_line;
 use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 /// A longer story begins with this many lines before its end.
 const LINES_MAX: usize = 80;
@@ -74,7 +74,7 @@ fn story(story: &Story) -> String {
     let mut rows = Vec::new();
     for start in &story.scenario.config.start {
         let down = if start.down { ", and is down" } else { "" };
-        let log = joined(&start.log, ", ");
+        let log = join(&start.log, ", ");
         let text = format!(
             "{} starts in term {} with a log of the terms [{log}]{down}.",
             start.id, start.term

@@ -5,8 +5,7 @@ use flotilla_rules::{answer_with_rules, quote_rules};
 use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
 use flotilla_simulator::explain::narration::{HeadlineQuestion, Sentence};
 use flotilla_simulator::explain::state::{Explanation, NodeWhy, Outlook, Subject};
-use flotilla_simulator::explain::why::{Rounded, Say};
-use flotilla_simulator::explain::wording::{AddedLine, Line, Reason};
+use flotilla_simulator::explain::wording::{Line, Reason, Rounded};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{ENDLESS, Outcome, Server};
 use flotilla_text::i18n::{Lang, list_with_and, paragraph};
@@ -258,7 +257,7 @@ pub fn last_headline(run: &Run) -> String {
 fn recovery(run: &Run, event: u64) -> Option<String> {
     let mut later = run.narration().story.rows().filter(|row| row.event > event);
     later.find_map(|row| match row.sentence()? {
-        sentence @ Sentence::Added(AddedLine::RegainsMajority(..)) => {
+        sentence @ Sentence::Line(Line::RegainsMajority(..)) => {
             Some(format!("  at {}: {sentence}\n", row.at.rounded()))
         }
         _ => None,
@@ -302,16 +301,16 @@ fn setbacks(run: &Run, last_headline: &Sentence, asked: &mut Vec<u64>) -> String
 const fn is_setback(sentence: &Sentence) -> bool {
     matches!(
         sentence,
-        Sentence::Added(
-            AddedLine::ChangesDropped(..)
-                | AddedLine::ChangeSuperseded(..)
-                | AddedLine::PromotesAbsent(..)
-                | AddedLine::Abandoned(..)
-                | AddedLine::RepliesWithoutResult(..)
-                | AddedLine::Fails(..)
-                | AddedLine::GetsNoReply(..)
-                | AddedLine::StillWaits(..)
-                | AddedLine::TransferFails(..)
+        Sentence::Line(
+            Line::ChangesDropped(..)
+                | Line::ChangeSuperseded(..)
+                | Line::PromotesAbsent(..)
+                | Line::Abandoned(..)
+                | Line::RepliesWithoutResult(..)
+                | Line::Fails(..)
+                | Line::EndsWithoutReply(..)
+                | Line::StillWaits(..)
+                | Line::TransferFails(..)
         ) | Sentence::Line(Line::GivesUp(..) | Line::WaitsForLeader(_) | Line::LosesMajority(_))
     )
 }
@@ -366,7 +365,7 @@ fn violations(run: &Run) -> String {
             );
         }
         if let Some((index, commit)) = commit.filter(|(_, commit)| commit.at <= violation.at) {
-            let line = format!("  entry {index}: {}\n", commit.say(Lang::English));
+            let line = format!("  entry {index}: {}\n", commit.reason().say(Lang::English));
             if !text.contains(&line) {
                 text += &line;
             }

@@ -5,7 +5,7 @@
 
 use flotilla_raft::{AppendResult, Body, HardState, LogIndex, NodeId, Rule, VoteRefusal};
 use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::why::Say;
+use flotilla_simulator::explain::wording::Say;
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, Server, World};
 use flotilla_text::i18n::{Lang, catalogue, say};
 

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{Entry, LogIndex, NodeId, Term};
 use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::why::Say;
+use flotilla_simulator::explain::wording::Say;
 use flotilla_simulator::sim::World;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{Policy, RuleChange};
 use flotilla_simulator::scenario::change_named;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use crate::quorums::QuorumSizes;
 
@@ -11,7 +11,7 @@ pub fn rules_address(policy: Policy, nodes: usize) -> String {
     let changes = policy.changes().map(|change| change.name().to_owned());
     let quorums = QuorumSizes::of(policy, nodes)
         .map(|sizes| format!("elect-{}-commit-{}-of-{nodes}", sizes.votes, sizes.copies));
-    joined(changes.chain(quorums), "+")
+    join(changes.chain(quorums), "+")
 }
 
 /// The parts of an address. They need not go together.

@@ -3,7 +3,7 @@
 use flotilla_raft::Time;
 use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::explain::wording::{AddedLine, Line};
+use flotilla_simulator::explain::wording::Line;
 use flotilla_text::i18n::{Lang, list, paragraph, say};
 
 use crate::demonstration::Demonstration;
@@ -155,31 +155,31 @@ impl Demonstration {
 /// Says that the twin does not do what the changed run does at the fork. A quoted deed would read as if it happened.
 pub fn omission(deed: &Sentence, lang: Lang) -> String {
     match *deed {
-        Sentence::Added(AddedLine::Deletes(server, first)) => say!(
+        Sentence::Line(Line::Deletes(server, first)) => say!(
             lang,
             "{server} keeps its entry {first} at that moment.",
             server,
             first
         ),
-        Sentence::Added(AddedLine::Declares(server, index)) => say!(
+        Sentence::Line(Line::Declares(server, index)) => say!(
             lang,
             "{server} does not declare entry {index} committed at that moment.",
             server,
             index
         ),
-        Sentence::Added(AddedLine::Applies(server, index, _)) => say!(
+        Sentence::Line(Line::Applies(server, index, _)) => say!(
             lang,
             "{server} does not apply entry {index} at that moment.",
             server,
             index
         ),
-        Sentence::Added(AddedLine::HasNoVote(server, _)) => {
+        Sentence::Line(Line::HasNoVote(server, _)) => {
             say!(lang, "{server} does not clear its vote.", server)
         }
-        Sentence::Added(
-            AddedLine::CountsAgain(server, voter)
-            | AddedLine::CountsOtherTerm(server, voter, _)
-            | AddedLine::CountsMissingCopy(server, voter, _),
+        Sentence::Line(
+            Line::CountsAgain(server, voter)
+            | Line::CountsOtherTerm(server, voter, _)
+            | Line::CountsMissingCopy(server, voter, _),
         ) => {
             say!(
                 lang,
@@ -212,7 +212,7 @@ fn most_telling<'a>(lines: impl Iterator<Item = &'a Sentence>) -> Option<&'a Sen
     lines.max_by_key(|line| {
         (
             milestone(line),
-            !matches!(line, Sentence::Added(AddedLine::Applies(..))),
+            !matches!(line, Sentence::Line(Line::Applies(..))),
         )
     })
 }
@@ -221,8 +221,8 @@ fn most_telling<'a>(lines: impl Iterator<Item = &'a Sentence>) -> Option<&'a Sen
 fn milestone(line: &Sentence) -> Option<usize> {
     match line {
         Sentence::Line(Line::RecordedLeader(..)) => Some(0),
-        Sentence::Added(AddedLine::Declares(..)) => Some(1),
-        Sentence::Added(AddedLine::Confirmed(..))
+        Sentence::Line(Line::Declares(..)) => Some(1),
+        Sentence::Line(Line::Confirmed(..))
         | Sentence::Line(Line::Reads(..) | Line::ReadsNothing(..)) => Some(2),
         _ => None,
     }

@@ -6,7 +6,7 @@ use flotilla_raft::Time;
 use flotilla_search::hunt::{declared_harm, harm};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property, Violation};
 use flotilla_simulator::explain::narration::{DeedReporter, Sentence};
-use flotilla_simulator::explain::wording::AddedLine;
+use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::{Advance, NodeSelector, Run, Scenario, Verb};
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
@@ -129,9 +129,7 @@ impl StepCaption {
         // A log can return to an earlier content, and that is news.
         let may_repeat = matches!(
             line,
-            Sentence::Added(
-                AddedLine::HasLog(..) | AddedLine::HasEmptyLog(_) | AddedLine::Deletes(..)
-            )
+            Sentence::Line(Line::HasLog(..) | Line::HasEmptyLog(_) | Line::Deletes(..))
         );
         let mut recent = self.lines.iter().rev().take(REPETITION_WINDOW);
         if may_repeat || recent.all(|(_, earlier)| *earlier != line) {

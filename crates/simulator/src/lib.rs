@@ -10,7 +10,7 @@
 //!
 //! # From an event to its explanation
 //!
-//! These modules of [`explain`] are not promised. Each uses only those before it.
+//! Each module of [`explain`] uses only those before it.
 //!
 //! | module | job |
 //! | --- | --- |

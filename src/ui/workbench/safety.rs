@@ -15,7 +15,7 @@ use flotilla_exam::StartFlaw;
 use flotilla_raft::{Policy, Time};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::check::{Linearizability, Property, Violation};
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::{RecountNote, Verb};
 use flotilla_simulator::sim::Config;
 use flotilla_text::i18n::list;

@@ -5,7 +5,7 @@ use flotilla_rules::{Clause, Demonstration, RuleSet, RuleVerdict, changes_of, se
 use flotilla_search::hunt::harm;
 use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::explain::wording::AddedLine;
+use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::{Advance, Run, Scenario, StartFlaw, Verb, parse, write};
 use flotilla_simulator::sim::Probability;
 use flotilla_text::i18n::{Lang, paragraph};
@@ -205,7 +205,7 @@ fn story_tells_the_same_act_of_several_servers_once() {
         "{plain}"
     );
     let marked = told(
-        |line| matches!(line, Sentence::Added(AddedLine::Votes(voters, ..)) if voters.0.iter().any(|voter| voter.index() == 4)),
+        |line| matches!(line, Sentence::Line(Line::Votes(voters, ..)) if voters.0.iter().any(|voter| voter.index() == 4)),
     );
     assert!(
         marked.contains("S2, S3 and S4 vote for S1 in term 2. S5 votes"),

@@ -1,7 +1,5 @@
 //! A run in words: what happened, and why.
 //!
-//! [`words`] tells what happened, and [`why`] explains a server, an entry, a message or an operation.
-//!
 //! # From an event to a sentence
 //!
 //! 1. After each event, the observers in `observed` remember what the servers forget. `facts` decides each fact once.
@@ -19,8 +17,5 @@ pub mod facts;
 pub mod narration;
 pub mod observed;
 mod period;
-mod promised;
 pub mod state;
 pub mod wording;
-
-pub use promised::{why, words};

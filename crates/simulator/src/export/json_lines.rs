@@ -2,7 +2,7 @@
 
 use flotilla_raft::{AppendResult, HardState, InstallResult, NodeId, NodeSet, Refusal, Rule};
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use serde::Serialize;
 
 use super::json;
@@ -67,7 +67,7 @@ pub(super) fn event(world: &World, out: &mut String) {
     put!(map, nodes);
     map.put_json("happenings", &format!("[{happenings}]"));
     if world.lost_legs().next().is_some() {
-        let lost = joined(world.lost_legs().map(|(leg, _)| lost_leg(leg)), ",");
+        let lost = join(world.lost_legs().map(|(leg, _)| lost_leg(leg)), ",");
         map.put_json("lost_for_clients", &format!("[{lost}]"));
     }
     out.extend([&map.end(), "\n"]);

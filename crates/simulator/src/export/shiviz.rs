@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, paragraph};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use crate::explain::wording::{HostEvent, by_host};
 use crate::scenario::quoted;
@@ -90,7 +90,7 @@ impl VectorClocks {
             .into_iter()
             .flat_map(|clock| clock.iter())
             .map(|(&host, events)| format!("{}:{events}", quoted(&name(host, world))));
-        let clock = joined(counts, ",");
+        let clock = join(counts, ",");
 
         let text = if part.texts.is_empty() {
             Self::disk_sentence(part).unwrap_or_default()

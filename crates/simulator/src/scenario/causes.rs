@@ -2,7 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, say};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::verb::Target;
 use super::{NodeSelector, Scenario, Selector, Verb};
@@ -145,7 +145,7 @@ fn usual_step(verb: &Verb, lang: Lang) -> Option<String> {
         Verb::Partition(groups) => say!(
             lang,
             "The network is partitioned: {groups}.",
-            groups = joined(groups, " | ")
+            groups = join(groups, " | ")
         ),
         Verb::Heal(None) => say!(lang, "The network heals."),
         Verb::RequestBeside { beside, operation } => say!(
@@ -222,7 +222,7 @@ fn your_action(verb: &Verb, lang: Lang) -> Option<String> {
         Verb::Partition(groups) => say!(
             lang,
             "You partitioned the network: {groups}.",
-            groups = joined(groups, " | ")
+            groups = join(groups, " | ")
         ),
         Verb::Cut(links) => say!(lang, "You cut {links}.", links),
         Verb::Request {

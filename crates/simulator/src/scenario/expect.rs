@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use flotilla_raft::{NodeId, Role, Term};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::resolve::{one, several};
 use super::script::{ByNode, ExpectedFact, ExpectedLeader, ExpectedRole, Fact, OpCounts, Selector};
@@ -37,8 +37,8 @@ pub(crate) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Checked {
             let id = server.id();
             let found = log_terms(server);
             require(found == *expected, &|| {
-                let expected = joined(expected, ", ");
-                let found = joined(&found, ", ");
+                let expected = join(expected, ", ");
+                let found = join(&found, ", ");
                 format!("expected the log of {id} to be [{expected}], found [{found}]")
             })
         }),

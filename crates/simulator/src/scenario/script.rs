@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{LogIndex, MessageKind, NodeId, Span, Term, Time};
 use flotilla_text::i18n::{Lang, say};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::format::MAX_DURATION;
 use super::lesson::{Card, Lesson};
@@ -274,7 +274,7 @@ impl FromIterator<NodeId> for Selector {
 impl fmt::Display for Selector {
     /// In words: `S1`, `S1, leader`, `followers`, `all`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&joined(&self.0, ", "))
+        f.write_str(&join(&self.0, ", "))
     }
 }
 

@@ -5,7 +5,7 @@ use std::fmt;
 
 use flotilla_raft::{MembershipChange, NodeId, Span, Time};
 use flotilla_text::i18n::{Lang, list, say};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::resolve::{filter, fitting, links, one, runs, several};
 use super::script::{Expectation, InFlight, Links, NodeSelector, NodeWord, Selector};
@@ -394,7 +394,7 @@ impl Verb {
             }
 
             Self::Partition(groups) => {
-                say!(lang, "partition {groups}", groups = joined(groups, " | "))
+                say!(lang, "partition {groups}", groups = join(groups, " | "))
             }
             Self::Cut(links) => say!(lang, "cut {links}", links),
             Self::Isolate(nodes) => say!(lang, "isolate {servers}", servers = names(nodes)),

@@ -1,7 +1,7 @@
 //! The preconditions of actions. Each function returns the obstacle, if there is one.
 
 use flotilla_raft::{Node, NodeId, NodeSet};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::action::MessageFilter;
 use super::world::World;
@@ -97,7 +97,7 @@ impl World {
             has_direction.then(|| "→".to_owned()),
             filter.to.map(|nodes| nodes.to_string()),
         ];
-        let words = joined(words.iter().flatten(), " ");
+        let words = join(words.iter().flatten(), " ");
         Err(if words.is_empty() {
             Obstacle::NoMessage
         } else {

@@ -99,10 +99,6 @@ impl Proxy {
         }
     }
 
-    pub(super) const fn leader(&self) -> Option<NodeId> {
-        self.leader
-    }
-
     pub(super) const fn presume(&mut self, leader: Option<NodeId>) {
         self.leader = leader;
     }

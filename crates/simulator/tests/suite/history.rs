@@ -65,10 +65,9 @@ fn reads_without_quorum_violate_linearizability() {
         stale.contains(&broken.operation),
         "{stale:?} and {broken:?}"
     );
-    let why = run.why(Subject::Operation(broken.operation));
-    let said = why
-        .expect("there is such an operation")
-        .sentence(Lang::English);
+    let said = run
+        .answer(Subject::Operation(broken.operation))
+        .say(Lang::English);
     assert!(said.contains("stale"), "{said}");
     // The history was linearizable before that answer.
     let mut before = Run::new(run.script().clone(), run.scenario().seed);

@@ -5,6 +5,7 @@ use flotilla_raft::{LogIndex, Policy, RuleChange};
 use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Fact, Run, Scenario, Verb, first_violation_time};
+use flotilla_text::i18n::Lang;
 use test_support::{at_millis, broken_guarantee, file, names, run_of, s, wrong_rules};
 
 /// Every scenario must hold with these seeds as well as its own.
@@ -177,9 +178,8 @@ fn explains_waiting_caused_by_wrong_rule() {
     ] {
         let mut run = run_of(file(&wrong_file(mutant)));
         run.run_to(at_millis(millis));
-        let why = run.why(subject).expect("there is such a thing");
         assert_eq!(
-            why.to_string(),
+            run.answer(subject).say(Lang::English),
             format!("{sentence} A wrong rule may be the cause: {mutant}.")
         );
     }

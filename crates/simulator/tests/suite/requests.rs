@@ -1,6 +1,7 @@
 //! The verbs of the lab: requests, retries, the crash that stops a copy, and timeouts by hand.
 
 use flotilla_raft::{NodeId, Span};
+use flotilla_simulator::explain::narration::Sentence;
 use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
 use flotilla_simulator::scenario::{NodeSelector, Run, Verb};
@@ -52,7 +53,7 @@ impl Lab {
     }
 
     fn headline(&self) -> String {
-        self.0.narration().line.to_string()
+        self.0.narration().sentence.to_string()
     }
 
     fn value(&self) -> Option<&str> {
@@ -105,7 +106,10 @@ fn a_retry_after_the_session_has_expired_has_no_effect() {
     assert_eq!(lab.0.world().request_state(1), Some(RequestState::Unknown));
     lab.act(Verb::Retry(1));
     lab.wait(200);
-    assert!(matches!(*lab.0.narration().line, Line::SessionExpired(_)));
+    assert!(matches!(
+        *lab.0.narration().sentence,
+        Sentence::Line(Line::SessionExpired(_))
+    ));
     assert_eq!(lab.value(), None);
     lab.act(put("new", None));
     lab.wait(200);

@@ -4,8 +4,7 @@
 use std::collections::BTreeSet;
 
 use flotilla_raft::{Rule, VoteRefusal};
-use flotilla_simulator::explain::why::rule_sentence;
-use flotilla_simulator::explain::words;
+use flotilla_simulator::explain::wording::{Say, event_line};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, World};
 use flotilla_text::i18n::Lang;
@@ -23,13 +22,13 @@ struct Fired {
 
 impl Fired {
     fn look(&mut self, happening: &Happening, world: &World) {
-        if let Some(told) = words::event_line(happening, world) {
+        if let Some(told) = event_line(happening, world) {
             assert!(!told.text(Lang::English).is_empty(), "{happening:?}");
         }
         if let Happening::Rule(_, rule) = happening {
             self.rules.insert(rule.name());
             for lang in Lang::ALL {
-                let told = rule_sentence(rule, lang);
+                let told = rule.say(lang);
                 let section = told.contains('§');
                 assert!(section && !told.contains(rule.name()), "{rule:?}: {told}");
             }

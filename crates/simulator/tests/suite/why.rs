@@ -13,19 +13,23 @@ pub mod transcripts;
 mod truth;
 
 use std::collections::BTreeSet;
+use std::fmt;
 
 use flotilla_raft::{
-    Configuration, CountedIn, LogIndex, MessageKind, NodeId, NodeSet, Rule, RuleChange, Span, Term,
+    Configuration, CountedIn, LogIndex, MessageKind, NodeId, NodeSet, Rule, RuleChange, Term,
     VoteRefusal,
 };
-use flotilla_simulator::explain::why::{
-    ChangeWait, Count, EntryStatus, Explanation, LeaderWhy, MessageForecast, MessageWhy, NodeWhy,
-    OperationState, Rounded, Subject, Uncommitted, VoteWhy, Why, rule_sentence, waiting,
+use flotilla_simulator::explain::answer::Reasoning;
+use flotilla_simulator::explain::facts::NoWinnerCause;
+use flotilla_simulator::explain::observed::Count;
+use flotilla_simulator::explain::state::{
+    ChangeWait, ElectionWhy, EntryStatus, Explanation, LeaderWhy, MessageForecast, MessageWhy,
+    NodeWhy, OperationState, Outlook, Subject, Uncommitted, VoteWhy, Why, waiting,
 };
-use flotilla_simulator::explain::words;
+use flotilla_simulator::explain::wording::{Rounded, Say, event_line};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{
-    Action, Happening, LossCause, MessageSummary, OperationStep, Outcome, Server, SpanRange, World,
+    Action, Happening, LossCause, MessageSummary, OperationStep, Outcome, Server, World,
 };
 use flotilla_text::i18n::Lang;
 use test_support::{at_millis, file, names, run, run_of, s, set};
@@ -42,10 +46,31 @@ const fn entry(node: NodeId, index: u64) -> Subject {
     }
 }
 
+/// The state of a clicked thing, and the answer that *Why?* gives. `to_string()` says that answer in English.
+#[derive(Debug)]
+pub struct Click {
+    state: Why,
+    reasoning: Reasoning,
+}
+
+/// `None` if there is no such thing.
+pub fn click(run: &Run, subject: Subject) -> Option<Click> {
+    Some(Click {
+        state: run.why(subject)?,
+        reasoning: run.answer(subject),
+    })
+}
+
+impl fmt::Display for Click {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.reasoning.say(Lang::English))
+    }
+}
+
 /// Asserts the exact English answer.
 #[track_caller]
 fn says(run: &Run, subject: Subject, sentence: &str) {
-    let why = run.why(subject).expect("there is such a thing");
+    let why = click(&run, subject).expect("there is such a thing");
     assert_eq!(why.to_string(), sentence);
 }
 
@@ -53,8 +78,8 @@ fn says(run: &Run, subject: Subject, sentence: &str) {
 #[track_caller]
 fn until(run: &mut Run, subject: Subject, is_such: impl Fn(&Explanation) -> bool) -> String {
     loop {
-        if let Some(why) = run.why(subject)
-            && is_such(&why.answer)
+        if let Some(why) = click(&run, subject)
+            && is_such(&why.state.answer)
         {
             return why.to_string();
         }
@@ -93,7 +118,7 @@ fn open_votes_are_not_called_split() {
     let mut run =
         steps("[network]\nlatency = \"10ms\"\n[[step]]\nat = \"10ms\"\ntimeout = [\"S1\", \"S2\"]");
     run.run_to(at_millis(15));
-    let said = run.why(Subject::Leader).expect("there is an answer");
+    let said = click(&run, Subject::Leader).expect("there is an answer");
     is_said_in_every_language(&said);
     let said = said.to_string();
     let expected = "The latest term has no active leader. Several servers are trying to win term 1 (§5.2). \
@@ -107,7 +132,7 @@ fn open_votes_are_not_called_split() {
 fn split_vote_lists_each_count() {
     let mut run = run_of(file("split_vote"));
     let split = until(&mut run, Subject::Leader, |answer| {
-        matches!(answer, Explanation::Leader(LeaderWhy::Split { contenders, .. })
+        matches!(answer, Explanation::Leader(LeaderWhy::Missing(_, ElectionWhy::Split { contenders, .. }))
             if contenders.iter().all(|c| c.votes.nodes().len() == 2))
     });
     assert!(
@@ -146,12 +171,15 @@ fn predicts_next_timeout_and_its_outcome() {
          [[node]]\nid = \"S3\"\n[[step]]\nat = \"1ms\"\nisolate = \"S1\"",
     );
     run.run_to(at_millis(2));
-    let Some(Explanation::Leader(LeaderWhy::Timeout {
-        node,
-        due,
-        left,
-        ballot: Some(ballot),
-    })) = run.why(Subject::Leader).map(|why| why.answer)
+    let Some(Explanation::Leader(LeaderWhy::Missing(
+        _,
+        ElectionWhy::Timeout {
+            node,
+            due,
+            left,
+            ballot: Some(ballot),
+        },
+    ))) = click(&run, Subject::Leader).map(|why| why.state.answer)
     else {
         panic!("a timeout is waited for");
     };
@@ -160,8 +188,7 @@ fn predicts_next_timeout_and_its_outcome() {
     // The logs of S1 and S2 are longer than that of S3.
     let asked = |candidate, voter| {
         let (candidate, voter) = (s(candidate), s(voter));
-        run.why(Subject::Vote { candidate, voter })
-            .map(|why| why.to_string())
+        click(&run, Subject::Vote { candidate, voter }).map(|why| why.to_string())
     };
     assert_eq!(
         asked(3, 2).as_deref(),
@@ -183,7 +210,7 @@ fn leader_names_voters_and_its_isolation() {
     );
     run.run_to(at_millis(900));
     let Some(Explanation::Node(NodeWhy::Leads(leads))) =
-        run.why(Subject::Node(s(1))).map(|why| why.answer)
+        click(&run, Subject::Node(s(1))).map(|why| why.state.answer)
     else {
         panic!("S1 leads");
     };
@@ -193,8 +220,7 @@ fn leader_names_voters_and_its_isolation() {
     assert_eq!(leads.election.map(|won| won.votes.nodes().len()), Some(5));
     assert!(leads.reach.is_quorum());
     run.run_to(at_millis(1_050));
-    let why = run
-        .why(Subject::Node(s(1)))
+    let why = click(&run, Subject::Node(s(1)))
         .expect("it is there")
         .to_string();
     assert!(
@@ -209,7 +235,7 @@ fn leader_names_voters_and_its_isolation() {
     says(&run, Subject::Operation(1), &operation);
     run.run_to_end();
     // S1 does not know yet.
-    let said = run.why(Subject::Operation(1)).expect("it was asked");
+    let said = click(&run, Subject::Operation(1)).expect("it was asked");
     is_said_in_every_language(&said);
     let said = said.to_string();
     let expected = "The client does not know the outcome of this operation. The only attempt timed out. In fact, the operation will never take effect. It was entry 2 on S1, and a different entry was committed at that index (§5.3).";
@@ -232,7 +258,9 @@ fn explains_overwritten_entry_of_earlier_term() {
         "This entry is uncommitted. It is from term 3, but S1, the leader of term 4, has an entry from term 2 at this index. If S1 remains leader and reaches this server, its entry will overwrite this one (§5.3).",
     );
     run.run_to_end();
-    let why = run.why(entry(s(1), 2)).expect("it is there").to_string();
+    let why = click(&run, entry(s(1), 2))
+        .expect("it is there")
+        .to_string();
     assert!(
         why.starts_with("This entry is committed: this server's commitIndex is "),
         "{why}"
@@ -262,10 +290,10 @@ fn names_active_wrong_rule() {
         sentence.ends_with(". A wrong rule may be the cause: commit-prior-term."),
         "{sentence}"
     );
-    let why = run.why(Subject::Node(s(1))).expect("it is there");
-    assert!(why.wrong.is_correct(), "no election rests on it");
-    let why = run.why(entry(s(1), 2)).expect("it is there");
-    assert!(why.wrong.contains(RuleChange::CommitPriorTerm));
+    let why = click(&run, Subject::Node(s(1))).expect("it is there");
+    assert!(why.state.wrong.is_correct(), "no election rests on it");
+    let why = click(&run, entry(s(1), 2)).expect("it is there");
+    assert!(why.state.wrong.contains(RuleChange::CommitPriorTerm));
 }
 
 #[test]
@@ -336,14 +364,14 @@ fn explains_message_purpose_effect_and_loss() {
          S2 resets its election timer. S2 sends one message. See Figure 2, RequestVote RPC.",
     );
     run.act(Action::Crash(s(2))).expect("it is up");
-    let why = run.why(Subject::Message(id)).expect("it is on its way");
-    let Explanation::Message(MessageWhy::UnderWay { fate, .. }) = why.answer else {
+    let why = click(&run, Subject::Message(id)).expect("it is on its way");
+    let Explanation::Message(MessageWhy::UnderWay { fate, .. }) = why.state.answer else {
         panic!("it is on its way");
     };
     assert_eq!(fate, MessageForecast::ReceiverDown { at: at_millis(20) });
     run.run_to(at_millis(25));
-    let why = run.why(Subject::Message(id)).expect("it is remembered");
-    let Explanation::Message(MessageWhy::Lost { loss, .. }) = &why.answer else {
+    let why = click(&run, Subject::Message(id)).expect("it is remembered");
+    let Explanation::Message(MessageWhy::Lost { loss, .. }) = &why.state.answer else {
         panic!("it was lost");
     };
     assert_eq!((loss.cause, loss.at), (LossCause::Down, at_millis(20)));
@@ -367,7 +395,7 @@ fn explains_recovery_from_lost_message() {
                 continue;
             };
             // A crash can lose more waiting messages at once than the run remembers.
-            let Some(why) = run.why(Subject::Message(head.id)) else {
+            let Some(why) = click(&run, Subject::Message(head.id)) else {
                 continue;
             };
             is_said_in_every_language(&why);
@@ -394,8 +422,7 @@ fn explains_learner_and_compacted_entry() {
     run.run_to_end();
     let learner = run.world().configuration().learners().iter().next();
     let learner = learner.expect("there is one");
-    let why = run
-        .why(Subject::Node(learner))
+    let why = click(&run, Subject::Node(learner))
         .expect("it is there")
         .to_string();
     assert!(
@@ -438,7 +465,7 @@ fn rules_said(run: &mut Run, node: NodeId, until: u64) -> Vec<String> {
     while run.advance(at_millis(until)) != Advance::Idle {
         let rules = run.world().happenings().iter();
         said.extend(rules.filter_map(|happening| match happening {
-            Happening::Rule(id, rule) if *id == node => Some(rule_sentence(rule, Lang::English)),
+            Happening::Rule(id, rule) if *id == node => Some(rule.say(Lang::English)),
             _ => None,
         }));
     }
@@ -460,7 +487,7 @@ fn counts_only_voting_members() {
     let said = rules_said(&mut run, s(1), 2_000);
     let lost = "The server has not heard from a majority recently. It has heard from 0 of 3, and needs 2 (dissertation §6.2).";
     assert!(said.iter().any(|rule| rule == lost), "{said:#?}");
-    let why = run.why(Subject::Node(s(1))).expect("it is there");
+    let why = click(&run, Subject::Node(s(1))).expect("it is there");
     is_said_in_every_language(&why);
     let mut run = outside("[[step]]\ncrash = \"S1\"\n[[step]]\nrestart = \"S1\"");
     let said = rules_said(&mut run, s(1), 2_000);
@@ -485,7 +512,7 @@ fn counts_only_voting_members() {
         of: joint,
     };
     assert_eq!(
-        rule_sentence(&rule, Lang::English),
+        rule.say(Lang::English),
         "The server counts the vote of S5. That makes 1 of S1–S3 and 3 of S1–S5. A majority is 2 of S1–S3 and 3 of S1–S5 (§5.2)."
     );
 }
@@ -498,7 +525,7 @@ fn explains_outcome_unknown_to_client() {
              [[step]]\nat = \"1s\"\n{then}"
         ));
         run.run_to_end();
-        let why = run.why(Subject::Operation(1)).expect("it was asked");
+        let why = click(&run, Subject::Operation(1)).expect("it was asked");
         is_said_in_every_language(&why);
         why.to_string()
     };
@@ -540,7 +567,7 @@ fn blames_elections_slower_than_timeout() {
     let leaderless = |config: &str, until: u64| {
         let mut run = steps(&format!("{config}\n[[step]]\nat = \"60s\"\nheal = true"));
         run.run_to(at_millis(until));
-        let why = run.why(Subject::Leader).expect("there is an answer");
+        let why = click(&run, Subject::Leader).expect("there is an answer");
         is_said_in_every_language(&why);
         why.to_string()
     };
@@ -577,15 +604,28 @@ fn blames_elections_slower_than_timeout() {
 
 #[test]
 fn instant_disks_are_not_called_slow() {
-    let mut run = steps("nodes = 3\n[disk]\nsync = \"310ms\"\n[[step]]\nat = \"60s\"\nheal = true");
-    run.run_to(at_millis(8_000));
-    let mut why = run.why(Subject::Leader).expect("there is an answer");
-    let Explanation::Leader(LeaderWhy::OutOfTime { write, .. }) = &mut why.answer else {
-        panic!("{why}");
+    let mut run = steps(
+        "nodes = 3\n[disk]\nsync = \"310ms\"\n[[step]]\nat = \"8s\"\nnode = { node = \"all\", sync = \"0ms\" }",
+    );
+    let says_slow = |run: &Run| {
+        run.answer(Subject::Leader)
+            .say(Lang::English)
+            .contains("disks are too slow")
     };
+    run.run_to(at_millis(7_999));
+    assert!(says_slow(&run));
+
     // The disks delayed the past elections, and have been replaced since.
-    *write = SpanRange::new(Span::ZERO, Span::ZERO).expect("it is a range");
-    assert!(!why.to_string().contains("disks are too slow"), "{why}");
+    run.run_to(at_millis(8_001));
+    let state = run.why(Subject::Leader).expect("there is an answer").answer;
+    assert!(
+        matches!(
+            state,
+            Explanation::Leader(LeaderWhy::Missing(_, ElectionWhy::OutOfTime { .. }))
+        ),
+        "{state:?}"
+    );
+    assert!(!says_slow(&run));
 }
 
 #[test]
@@ -599,9 +639,9 @@ fn explains_repeatedly_outdated_snapshots() {
              [[step]]\nrestart = \"S3\"\n[[step]]\nat = \"12s\"\nexpect = {{ agree = true }}"
         ));
         run.run_to_end();
-        let why = run.why(Subject::Node(s(3))).expect("it is there");
+        let why = click(&run, Subject::Node(s(3))).expect("it is there");
         is_said_in_every_language(&why);
-        match &why.answer {
+        match &why.state.answer {
             Explanation::Node(NodeWhy::Follows(follows)) => (follows.outdated, why.to_string()),
             _ => panic!("it follows: {why}"),
         }
@@ -639,8 +679,7 @@ fn read_waits_for_confirmation_round() {
         "The operation is waiting at S1. Before it serves a read, the leader must confirm its leadership with a majority (dissertation §6.4). So far, only S1 has confirmed it."
     );
     run.run_to_end();
-    let why = run
-        .why(Subject::Operation(1))
+    let why = click(&run, Subject::Operation(1))
         .expect("it was asked")
         .to_string();
     assert!(
@@ -697,7 +736,7 @@ fn explains_unfollowed_leader_hint() {
              [[step]]\nput = {{ key = \"x\", value = \"1\" }}"
         ));
         run.run_to(at_millis(until));
-        let why = run.why(Subject::Operation(1)).expect("it was asked");
+        let why = click(&run, Subject::Operation(1)).expect("it was asked");
         is_said_in_every_language(&why);
         why.to_string()
     };
@@ -740,10 +779,10 @@ fn proxy_detects_crash_after_round_trip() {
     let mut answers = Vec::new();
     while run.advance(at_millis(515)) != Advance::Idle {
         let words = run.world().happenings().iter();
-        let words = words.filter_map(|happening| words::describe(happening, run.world()));
-        told.extend(words.map(|words| words.text));
+        let words = words.filter_map(|happening| event_line(happening, run.world()));
+        told.extend(words.map(|line| line.text(Lang::English)));
         for number in 1..=run.world().operations().len() as u64 {
-            let why = run.why(Subject::Operation(number)).expect("it was asked");
+            let why = click(&run, Subject::Operation(number)).expect("it was asked");
             is_said_in_every_language(&why);
             answers.push(why.to_string());
         }
@@ -887,9 +926,9 @@ fn explains_superseded_entry_after_compaction() {
             .iter()
             .all(|first| *first > Some(LogIndex(2)))
     );
-    let why = run.why(entry(s(1), 2)).expect("it is there");
+    let why = click(&run, entry(s(1), 2)).expect("it is there");
     is_said_in_every_language(&why);
-    let Explanation::Entry(of) = &why.answer else {
+    let Explanation::Entry(of) = &why.state.answer else {
         panic!("{why}");
     };
     let is_meant = |state: &EntryStatus| matches!(state, EntryStatus::Superseded { term: Term(1), committed, is_dropped: true, .. } if *committed > Term(1));
@@ -912,7 +951,7 @@ fn entry_stays_committed_when_witnesses_are_down() {
     // First while all nodes are down, then after their restart and before an election.
     for now in [1_050, 1_120] {
         run.run_to(at_millis(now));
-        let why = run.why(entry(s(1), 2)).expect("it is there");
+        let why = click(&run, entry(s(1), 2)).expect("it is there");
         is_said_in_every_language(&why);
         let said = why.to_string();
         assert!(
@@ -929,7 +968,9 @@ fn entry_stays_committed_when_witnesses_are_down() {
         );
     }
     run.run_to(at_millis(3_000));
-    let said = run.why(entry(s(1), 2)).expect("it is there").to_string();
+    let said = click(&run, entry(s(1), 2))
+        .expect("it is there")
+        .to_string();
     assert!(said.contains("commitIndex is 3"), "{said}");
 }
 
@@ -942,7 +983,7 @@ fn explains_superseded_entry_when_witnesses_are_down() {
          [[step]]\nat = \"2s\"\ncrash = [\"S1\", \"S2\", \"S3\"]",
     );
     run.run_to(at_millis(2_100));
-    let why = run.why(entry(s(1), 2)).expect("it is there");
+    let why = click(&run, entry(s(1), 2)).expect("it is there");
     is_said_in_every_language(&why);
     let said = why.to_string();
     assert!(
@@ -961,7 +1002,7 @@ fn explains_follower_of_deposed_leader() {
              [[step]]\nat = \"500ms\"\n{step}"
         ));
         run.run_to(at_millis(501));
-        let why = run.why(Subject::Node(s(1))).expect("it is there");
+        let why = click(&run, Subject::Node(s(1))).expect("it is there");
         is_said_in_every_language(&why);
         let said = why.to_string();
         let (follows, _) = said.split_once(". It will time out").expect("it waits");
@@ -995,7 +1036,7 @@ fn doomed_operation_is_retried() {
     );
     let is_hopeless = |answer: &Explanation| matches!(answer, Explanation::Entry(why) if matches!(why.state, EntryStatus::Superseded { .. }));
     until(&mut run, entry(s(1), 3), is_hopeless);
-    let why = run.why(Subject::Operation(2)).expect("it was asked");
+    let why = click(&run, Subject::Operation(2)).expect("it was asked");
     is_said_in_every_language(&why);
     let said = why.to_string();
     assert!(
@@ -1032,7 +1073,7 @@ fn refusal_in_flight_gives_reason() {
                 is_no.then_some(head)
             });
             if let Some(head) = sent {
-                let why = run.why(Subject::Message(head.id)).expect("it is there");
+                let why = click(&run, Subject::Message(head.id)).expect("it is there");
                 is_said_in_every_language(&why);
                 return (why.to_string(), run, head);
             }
@@ -1048,7 +1089,7 @@ fn refusal_in_flight_gives_reason() {
         );
         assert!(said.starts_with(&expected), "{said}");
         run.act(Action::Crash(head.from)).expect("it is up");
-        let later = run.why(Subject::Message(head.id)).expect("it is there");
+        let later = click(&run, Subject::Message(head.id)).expect("it is there");
         assert!(later.to_string().starts_with(&expected), "{later}");
     }
     let (said, ..) = refusal(
@@ -1067,7 +1108,7 @@ fn groups_voters_by_refusal_reason() {
     let mut run =
         steps("[network]\nlatency = \"10ms\"\n[[step]]\nat = \"10ms\"\ntimeout = [\"S1\", \"S2\"]");
     run.run_to(at_millis(25));
-    let why = run.why(Subject::Node(s(2))).expect("it is there");
+    let why = click(&run, Subject::Node(s(2))).expect("it is there");
     is_said_in_every_language(&why);
     let said = why.to_string();
     let expected = " S1 has already voted for itself, and a server votes only once in a term (§5.2). S3, S4 and S5 have already voted for S1, and a server votes only once in a term (§5.2). ";
@@ -1083,8 +1124,8 @@ fn read_rule_is_named_only_for_reads() {
     );
     run.run_to_end();
     let is_wrong = |number| {
-        let why = run.why(Subject::Operation(number)).expect("it was asked");
-        why.wrong.contains(RuleChange::ReadWithoutQuorum)
+        let why = click(&run, Subject::Operation(number)).expect("it was asked");
+        why.state.wrong.contains(RuleChange::ReadWithoutQuorum)
     };
     assert_eq!([1, 2].map(is_wrong), [false, true]);
     let mut run = steps(
@@ -1092,9 +1133,9 @@ fn read_rule_is_named_only_for_reads() {
          [[step]]\nat = \"1s\"\nput = { key = \"x\", value = \"1\" }",
     );
     run.run_to_end();
-    let why = run.why(Subject::Operation(1)).expect("it was asked");
+    let why = click(&run, Subject::Operation(1)).expect("it was asked");
     assert!(
-        why.wrong.contains(RuleChange::NoClientDedup),
+        why.state.wrong.contains(RuleChange::NoClientDedup),
         "it is of writes"
     );
 }
@@ -1122,8 +1163,8 @@ fn explains_waiting_membership_change() {
     let mut seen = [false; 3];
     loop {
         for server in run.world().servers() {
-            let why = run.why(Subject::Node(server.id())).expect("it is there");
-            let Explanation::Node(NodeWhy::Leads(leads)) = &why.answer else {
+            let why = click(&run, Subject::Node(server.id())).expect("it is there");
+            let Explanation::Node(NodeWhy::Leads(leads)) = &why.state.answer else {
                 continue;
             };
             let Some((wait, _)) = leads.change else {
@@ -1162,7 +1203,7 @@ fn missing_subject_has_no_explanation() {
         Subject::Operation(1),
         vote_of(1, 9),
     ] {
-        assert_eq!(run.why(subject), None, "{subject:?}");
+        assert!(click(&run, subject).is_none(), "{subject:?}");
     }
     says(
         &run,
@@ -1174,7 +1215,7 @@ fn missing_subject_has_no_explanation() {
 /// Asks about every subject, and checks each answer against the world.
 fn ask_everything(run: &Run, heard: &mut BTreeSet<String>) {
     every_subject(run, |subject| {
-        let why = run.why(subject);
+        let why = click(&run, subject);
         let why = why.unwrap_or_else(|| panic!("there is an answer about {subject:?}"));
         if heard.insert(why.to_string()) {
             is_said_in_every_language(&why);
@@ -1210,7 +1251,7 @@ fn every_subject(run: &Run, mut ask: impl FnMut(Subject)) {
 
 /// Asserts that all languages have the same numbers, nodes and sections in any order, and that no
 /// placeholder is left.
-fn is_said_in_every_language(why: &Why) {
+fn is_said_in_every_language(why: &Click) {
     let english = why.to_string();
     assert!(
         english.contains('§') || english.contains("Fig"),
@@ -1222,7 +1263,7 @@ fn is_said_in_every_language(why: &Why) {
         let others = numbers(&said).into_iter().filter(|&number| number != "1");
         others.map(str::to_owned).collect()
     };
-    for said in Lang::ALL.map(|lang| why.sentence(lang)) {
+    for said in Lang::ALL.map(|lang| why.reasoning.say(lang)) {
         assert_eq!(
             without_ones(&english),
             without_ones(&said),
@@ -1261,11 +1302,18 @@ fn numbers(said: &str) -> Vec<&str> {
 }
 
 /// Asserts that the claims of the answer are true.
-fn holds(world: &World, subject: Subject, why: &Why) {
-    match (&why.answer, subject) {
+fn holds(world: &World, subject: Subject, why: &Click) {
+    match (&why.state.answer, subject) {
         (Explanation::Node(NodeWhy::Unsettled { now, .. }), _) => {
             let answer = Explanation::Node((**now).clone());
-            holds(world, subject, &Why { answer, ..*why });
+            let settled = Click {
+                state: Why {
+                    answer,
+                    ..why.state
+                },
+                reasoning: why.reasoning.clone(),
+            };
+            holds(world, subject, &settled);
         }
         (Explanation::Leader(leader), _) => leader_holds(world, leader),
         (Explanation::Node(NodeWhy::Leads(leads)), Subject::Node(id)) => {
@@ -1311,16 +1359,26 @@ fn holds(world: &World, subject: Subject, why: &Why) {
 }
 
 fn leader_holds(world: &World, leader: &LeaderWhy) {
-    let leads = world.servers().iter().filter(|server| server.is_leader());
-    let leads = leads.filter(|server| !server.is_paused()).count();
-    match leader {
-        LeaderWhy::Leads(_) => return assert!(leads > 0),
-        LeaderWhy::TooFewUp(count) | LeaderWhy::TooFewMembersUp { up: count, .. } => {
-            assert!(!count.is_quorum())
-        }
-        LeaderWhy::DisksHang(nodes) => assert!(!nodes.is_empty()),
-        LeaderWhy::OutOfReach { reach, .. } => assert!(!reach.is_quorum()),
-        LeaderWhy::Split { contenders, .. } => {
+    let leads = |server: &Server| server.is_leader() && !server.is_paused();
+    let has_leader = world.servers().iter().any(leads);
+    assert_eq!(matches!(leader, LeaderWhy::Leads(_)), has_leader);
+    if let LeaderWhy::Missing(_, election) = leader {
+        election_holds(world, election);
+    }
+}
+
+fn election_holds(world: &World, election: &ElectionWhy) {
+    match election {
+        ElectionWhy::NobodyCan(cause) => match cause {
+            NoWinnerCause::TooFewUp { up: count, .. } | NoWinnerCause::OutOfReach(_, count) => {
+                assert!(!count.is_quorum())
+            }
+            NoWinnerCause::DisksHang(servers) | NoWinnerCause::Outdated { ahead: servers, .. } => {
+                assert!(!servers.is_empty())
+            }
+            NoWinnerCause::TooSlow(_) => {}
+        },
+        ElectionWhy::Split { contenders, .. } => {
             assert!(contenders.len() > 1);
             assert!(
                 contenders
@@ -1328,15 +1386,13 @@ fn leader_holds(world: &World, leader: &LeaderWhy) {
                     .all(|contender| !contender.votes.is_quorum())
             );
         }
-        LeaderWhy::Campaign(contender) => assert!(!contender.votes.is_quorum()),
-        LeaderWhy::Timeout { due, .. } => assert!(*due >= world.now()),
-        LeaderWhy::OutOfTime { now, .. } | LeaderWhy::Unsettled { now, .. } => {
-            leader_holds(world, now)
+        ElectionWhy::Campaign(contender) => assert!(!contender.votes.is_quorum()),
+        ElectionWhy::Timeout { due, .. } => assert!(*due >= world.now()),
+        ElectionWhy::OutOfTime { now, .. } | ElectionWhy::Unsettled { now, .. } => {
+            election_holds(world, now)
         }
-        LeaderWhy::InStep { .. } => {}
-        LeaderWhy::NobodyMay | LeaderWhy::Unseen | LeaderWhy::ByHand => {}
+        ElectionWhy::InStep { .. } | ElectionWhy::NobodyMay | ElectionWhy::ByHand => {}
     }
-    assert_eq!(leads, 0);
 }
 
 fn entry_holds(world: &World, node: NodeId, index: LogIndex, state: &EntryStatus) {
@@ -1364,7 +1420,9 @@ fn entry_holds(world: &World, node: NodeId, index: LogIndex, state: &EntryStatus
             );
         }
         EntryStatus::Declared { .. } => assert!(!world.config().raft.policy.is_correct()),
-        EntryStatus::Waits { term, what } | EntryStatus::CommittedUncounted { term, what, .. } => {
+        EntryStatus::Waits { term, what }
+        | EntryStatus::Doomed { term, what }
+        | EntryStatus::CommittedUncounted { term, what, .. } => {
             assert!(index > up_to);
             waits(world, (index, *term), what);
         }
@@ -1494,7 +1552,7 @@ fn explanations_hold_and_predictions_come_true() {
 fn explains_wait_for_hung_disk() {
     let mut run = run_of(file("hung_disk"));
     run.run_to(at_millis(3_000));
-    let why = run.why(entry(s(1), 2)).expect("it is there");
+    let why = click(&run, entry(s(1), 2)).expect("it is there");
     is_said_in_every_language(&why);
     assert_eq!(
         why.to_string(),
@@ -1540,7 +1598,7 @@ crash = "S2"
 /// The English answer, after checking the other languages against it.
 #[track_caller]
 fn told(run: &Run, subject: Subject) -> String {
-    let why = run.why(subject).expect("there is such a thing");
+    let why = click(&run, subject).expect("there is such a thing");
     is_said_in_every_language(&why);
     why.to_string()
 }
@@ -1662,7 +1720,7 @@ fn change_waiting_for_term_commit_cites_correction() {
     let correction = "(a later correction to dissertation §4.1, linked from its errata)";
     assert!(cited.contains(correction), "{cited}");
     let rule = Rule::ChangeWaitsForOwnTerm { term: Term(2) };
-    assert!(rule_sentence(&rule, Lang::English).contains(correction));
+    assert!(rule.say(Lang::English).contains(correction));
 }
 
 #[test]
@@ -1706,12 +1764,12 @@ fn no_explanation_has_an_empty_list() {
             }
             for happening in run.world().happenings() {
                 if let Happening::Rule(_, rule) = happening {
-                    is_whole(&rule_sentence(rule, Lang::English));
+                    is_whole(&rule.say(Lang::English));
                 }
             }
             if turn % 97 == 0 {
                 every_subject(&run, |subject| {
-                    is_whole(&run.why(subject).expect("it is there").to_string());
+                    is_whole(&click(&run, subject).expect("it is there").to_string());
                 });
             }
         }
@@ -1743,11 +1801,8 @@ step = [{ at = "1ms", timeout = "S1" }, { at = "22ms", isolate = "S1" }]"#,
     run.run_to(at_millis(100));
     let sentence = "This entry is committed, but no server knows that yet (§5.4.2). The leader, S1, counts replicas only for entries from term 2, its current term (§5.4.2). No reply can come from S2 and S3.";
     says(&run, entry(s(1), 1), sentence);
-    let why = run.why(entry(s(1), 1)).expect("it is there");
-    assert_eq!(
-        why.outlook(),
-        Some(&flotilla_simulator::explain::why::Outlook::Safe)
-    );
+    let why = click(&run, entry(s(1), 1)).expect("it is there");
+    assert_eq!(why.state.outlook(), Some(&Outlook::Safe));
 }
 
 #[test]
@@ -1801,7 +1856,7 @@ fn explains_abandoned_membership_change() {
         "{said}"
     );
     assert_eq!(
-        run.narration().line.to_string(),
+        run.narration().sentence.to_string(),
         "S5 did not catch up. S1 abandons that membership change and turns to the next."
     );
 }
@@ -1811,7 +1866,7 @@ fn library_does_not_deny_a_paused_leader() {
     let mut run = steps("step = [{ timeout = 'S1' }, { at = '100ms', pause = 'S1' }]");
     run.run_to(at_millis(110));
 
-    let said = run.why(Subject::Leader).unwrap().to_string();
+    let said = click(&run, Subject::Leader).unwrap().to_string();
     assert!(
         said.starts_with("The latest term has no active leader."),
         "{said}"

@@ -3,7 +3,7 @@
 
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::scenario::{Scenario, Step};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::limits::{LATEST, Limit};
 use super::{Moment, ShareError, SharedRun, number};
@@ -70,7 +70,7 @@ pub fn student_name(typed: &str) -> Option<String> {
 /// words.
 pub(super) fn one_line(text: &str, max_chars: usize) -> Option<String> {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
-    let line = joined(words.filter(|word| !word.is_empty()), " ");
+    let line = join(words.filter(|word| !word.is_empty()), " ");
     let line: String = line.chars().take(max_chars).collect();
     (!line.is_empty()).then_some(line)
 }

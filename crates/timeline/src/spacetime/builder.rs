@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_simulator::explain::why::Say;
+use flotilla_simulator::explain::wording::Say;
 use flotilla_simulator::explain::wording::{HostEvent, briefly_by_host, event_line, leg_words};
 use flotilla_simulator::sim::{
     ClientEvent, Flight, Happening, Host, Leg, LegLoad, LossCause, MessageHead, MessageSummary,

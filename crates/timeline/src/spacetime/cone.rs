@@ -23,22 +23,6 @@ impl SpaceTime {
         cone
     }
 
-    /// The cone of the line with this index. It is empty if there is no such line.
-    pub fn cone_of_line(&self, index: usize) -> Cone {
-        let mut cone = self.empty_cone();
-        let Some(line) = self.lines().get(index) else {
-            return cone;
-        };
-        if let Some(departure) = line.departure {
-            self.add_past(departure, &mut cone);
-        }
-        if let LineEnd::Received(point) = line.end {
-            self.add_future(point, &mut cone);
-        }
-        cone.lines[index] = true;
-        cone
-    }
-
     fn empty_cone(&self) -> Cone {
         Cone {
             points: vec![false; self.points().len()],

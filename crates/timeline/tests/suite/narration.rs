@@ -9,9 +9,9 @@ use test_support::{FOREVER, at_millis, scenario};
 /// The narration's lines for a scenario, in order and without immediate repetitions.
 fn lines(text: &str) -> Vec<String> {
     let mut run = Run::new(scenario(text), 1);
-    let mut lines = vec![run.narration().line.to_string()];
+    let mut lines = vec![run.narration().sentence.to_string()];
     while run.advance(FOREVER) != Advance::Idle {
-        let line = run.narration().line.to_string();
+        let line = run.narration().sentence.to_string();
         if lines.last() != Some(&line) {
             assert_eq!(run.narration().at, run.world().now());
             lines.push(line);
@@ -370,7 +370,7 @@ step = [
     let mut named = Vec::new();
     timeline.play(FOREVER, usize::MAX, &mut |run| {
         let narration = run.narration();
-        let entry = narration.line.entry();
+        let entry = narration.sentence.entry();
         named.extend(entry.map(|(text, fate)| format!("{text} {fate:?} {}", narration.term)));
     });
     named.dedup();
@@ -456,7 +456,7 @@ step = [
             timeline.work(usize::MAX, &mut |_| {}),
             JourneyProgress::Arrived
         );
-        assert_eq!(timeline.run().narration().line.to_string(), line);
+        assert_eq!(timeline.run().narration().sentence.to_string(), line);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use flotilla_app::learn::{CardMsg, Choice, LearnMsg, LessonState, NextAction};
 use flotilla_course::{Departure, condition_text, fact_text, feedback};
-use flotilla_simulator::explain::wording::Line;
+use flotilla_simulator::explain::narration::Sentence;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, Answer, Phrase, Task};
 use flotilla_text::i18n::{between_sentences, list, paragraph};
@@ -265,9 +265,9 @@ impl CardView<'_> {
         {
             let text = self.draw(&what_if.text);
             let why = self.draw(&what_if.why);
-            return match *self.run.narration().line {
+            return match *self.run.narration().sentence {
                 _ if !self.is_over() => html! { <>{ headline }<p>{ text }</p></> },
-                Line::ErasedCommitted(..) | Line::ErasedDeclared(..) => {
+                Sentence::Erasure(..) => {
                     html! { <>{ headline }<p>{ why }</p></> }
                 }
                 _ => html! { <><h3>{ text }</h3><p>{ why }</p></> },

@@ -2,7 +2,7 @@
 
 use flotilla_app::what_if::{ChangedRun, ComparedSide, RunComparison, saved_writes};
 use flotilla_raft::Time;
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use yew::prelude::*;
 
 use super::texts::WhatIfTexts;

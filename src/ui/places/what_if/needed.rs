@@ -7,7 +7,7 @@ use flotilla_app::what_if::{
 };
 use flotilla_raft::RuleChange;
 use flotilla_rules::plain_rule;
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::{between_sentences, paragraph};
 use yew::prelude::*;
 

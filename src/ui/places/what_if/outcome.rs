@@ -6,7 +6,7 @@ use flotilla_app::what_if::{
     ScriptedRequest, UncheckedTiming, WeighedOutcomes,
 };
 use flotilla_raft::{Span, Term, Time};
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::{Lang, between_sentences, catalogue, list_with_and, paragraph};
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use flotilla_app::session::Session;
 use flotilla_app::what_if::{ComparedSide, Differing, MetRole, RunChange, RunComparison, Surprise};
 use flotilla_raft::{NodeId, Span};
 use flotilla_rules::ChangedRule;
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::Step;
 use flotilla_simulator::scenario::settings::of_table;
 use flotilla_simulator::sim::{ReadMode, SpanRange};

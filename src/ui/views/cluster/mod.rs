@@ -11,7 +11,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::explain::state::{Explanation, MessageWhy, Subject};
-use flotilla_simulator::explain::why::Say;
+use flotilla_simulator::explain::wording::Say;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_text::i18n::say;

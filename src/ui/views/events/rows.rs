@@ -85,7 +85,7 @@ mod tests {
     use std::cell::RefCell;
 
     use flotilla_raft::Time;
-    use flotilla_simulator::explain::words;
+    use flotilla_simulator::explain::wording::event_line;
     use flotilla_simulator::sim::{Config, Happening, World};
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -102,7 +102,7 @@ mod tests {
                 EventKind::Fault => Happening::Crashed(node),
                 _ => Happening::ElectionTimeout(node),
             };
-            let told = words::event_line(&happening, &World::new(Config::default(), 1)).unwrap();
+            let told = event_line(&happening, &World::new(Config::default(), 1)).unwrap();
             assert_eq!(told.kind, kind);
             self.0.borrow_mut().push(LoggedEvent {
                 event,

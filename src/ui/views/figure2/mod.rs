@@ -10,7 +10,7 @@ use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::{RunId, Session};
 use flotilla_raft::{LogIndex, NodeId, Policy, Rule, RuleChange};
 use flotilla_rules::{ChangedRule, ClauseGroup, definition};
-use flotilla_simulator::explain::why::Say;
+use flotilla_simulator::explain::wording::Say;
 use flotilla_simulator::metrics::{FigureBox, FigureLine, LineResult};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::Happening;

@@ -15,7 +15,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::MomentKey;
 use flotilla_simulator::check::{Linearizability, NotLinearizable};
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::Response;
 use flotilla_simulator::sim::{Outcome, World};

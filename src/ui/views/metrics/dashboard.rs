@@ -6,7 +6,7 @@ use flotilla_app::diagram::lettering::Lettering;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::MetricsView;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::metrics::{Bin, Metric};
 use flotilla_simulator::scenario::Verb;
 use flotilla_timeline::Branch;

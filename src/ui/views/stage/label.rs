@@ -5,7 +5,7 @@ use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::{ClockRate, LegEnd, SpanRange};
 use flotilla_text::i18n::{Lang, line_pieces, say, width_in_letters};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::frame::{Frame, side_number};
 use super::layout::FEW_SERVERS;
@@ -361,7 +361,7 @@ fn vote(server: &SceneServer, scene: &Scene, texts: SceneTexts) -> Option<String
     }));
 
     let names = chosen.iter().filter_map(|id| Some(&scene.server(id)?.name));
-    Some(texts.vote(&joined(names, "+")))
+    Some(texts.vote(&join(names, "+")))
 }
 
 /// Names the latency of their own that the links to all other servers share.

@@ -6,7 +6,7 @@ use flotilla_app::by_address::ByAddress;
 use flotilla_app::details::WHY;
 use flotilla_app::session::act::{Act, jump};
 use flotilla_raft::Time;
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::labelled;
 use flotilla_timeline::Episode;
 use gloo_timers::callback::Timeout;

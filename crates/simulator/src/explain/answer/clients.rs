@@ -89,7 +89,7 @@ fn own_entry_came_first(why: &mut Reasoner<'_>, operation: u64) -> Option<()> {
 /// Says how a read ended without a value, and what it had waited for.
 pub(super) fn failed_read(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
     let state = Why::in_run(Subject::Operation(operation), why.run)?;
-    why.say_each(Description::of(&state, Some(why.run)));
+    why.say_each(Description::of(&state, why.run));
     state_of(why, operation).or(Some(Principle::FIND_LEADER))
 }
 

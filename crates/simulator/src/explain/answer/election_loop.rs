@@ -2,9 +2,9 @@
 
 use flotilla_raft::{NodeId, Span};
 
-use super::description::fast_clock_reasons;
+use super::description::{fast_clock_reasons, unrest_reasons};
 use super::reasoner::Reasoner;
-use super::{Description, blame, elections};
+use super::{blame, elections};
 use crate::explain::facts::{BlamedFaults, MessageRoute, best_team, running_servers};
 use crate::explain::observed::{Count, FaultKind};
 use crate::explain::state::{ElectionTimes, Unrest, details_of, fast_clocks};
@@ -42,7 +42,7 @@ fn deposer(why: &mut Reasoner<'_>, id: NodeId, poll: MessageRoute) -> Option<Pri
         since: deposals.since,
         has_pre_vote,
     });
-    why.say_each(Description::of(&deposes, None));
+    why.say_each(deposes.iter().flat_map(unrest_reasons));
 
     if !blame::name(why, poll) {
         why.only_faults(|why| elections::election(why, id));
@@ -66,7 +66,7 @@ fn condition(
         timeout,
     } = ElectionTimes::of(world);
     let details = details_of(condition, world);
-    why.say_each(Description::of(&details[..], None));
+    why.say_each(details.iter().flat_map(unrest_reasons));
 
     let is_loss = |kind| matches!(kind, FaultKind::LossyLink(..));
     match condition {

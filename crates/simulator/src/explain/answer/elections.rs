@@ -508,7 +508,10 @@ pub(super) fn leads(why: &mut Reasoner<'_>, id: NodeId, absent: NodeSet) -> Opti
     let world = why.world;
     let leader = world.server(id)?;
     let reign = why.career(id)?.reign.as_ref()?;
-    why.say(Reason::Votes(id, Share(why.run.witness.counted_votes(id)?)));
+    why.say(Reason::Votes(
+        id,
+        Share(why.run.witness.election(id)?.votes),
+    ));
     rise_of(why, reign);
     if let Some(rise) = &reign.rise
         && rise.candidacy.reign.is_some()

@@ -86,7 +86,7 @@ fn untaken(why: &mut Reasoner<'_>, write: &NamedWrite) -> Option<Principle> {
 /// Adds the answer to a click on the write, without the state of its latest attempt.
 fn details_of_open_write(why: &mut Reasoner<'_>, request: u64) -> Option<()> {
     let state = Why::in_run(Subject::Operation(request), why.run)?;
-    let mut details = Description::of(&state, Some(why.run));
+    let mut details = Description::of(&state, why.run);
     details.retain(|reason| {
         !reason.is_about_attempt() && !matches!(reason, Reason::AttemptIsCommitted(..))
     });

@@ -18,7 +18,7 @@ pub(super) fn end_of_trial(run: Observers<'_>) -> Option<Reason> {
         ..run
     };
     let subject = culprit(&world, &detail).unwrap_or(Subject::Leader);
-    let mut reasons = Description::of(&why(&world, &witness, subject)?.answer, Some(copy));
+    let mut reasons = Description::of(&why(&world, &witness, subject)?.answer, copy);
     reasons.retain(|reason| {
         !matches!(
             reason,

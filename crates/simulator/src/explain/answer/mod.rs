@@ -97,9 +97,7 @@ impl Reasoning {
             None => Self::default(),
         };
 
-        answer
-            .reasons
-            .splice(..0, Description::of(&state, Some(run)));
+        answer.reasons.splice(..0, Description::of(&state, run));
         // The delays of a saved write only add to its reply.
         let is_plain_write = matches!(&state.answer, Explanation::Operation(operation) if !operation.reads && !operation.stale && !is_lost);
         answer

@@ -28,7 +28,7 @@ pub(crate) enum Leaders {
 
 /// The reason for which no server can win an election until somebody acts on the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum NoWinnerCause {
+pub enum NoWinnerCause {
     /// The `removed` servers run too, but do not count.
     TooFewUp {
         up: Count,

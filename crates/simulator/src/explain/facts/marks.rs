@@ -85,25 +85,6 @@ fn is_saved_write(world: &World, server: &Server, index: LogIndex) -> bool {
     })
 }
 
-/// The commitIndex of a server that is up. For a server that is down, the last of its entries that was declared committed.
-pub fn filled_index(world: &World, witness: &Witness, server: &Server) -> LogIndex {
-    if server.is_up() {
-        return server.commit_index();
-    }
-    let log = server.log();
-    let mut low = log.base().0.0;
-    let mut high = log.last_index().0;
-    while low < high {
-        let middle = LogIndex(low.midpoint(high) + 1);
-        if committed_term(world, witness, middle) == log.term_at(middle) {
-            low = middle.0;
-        } else {
-            high = middle.0 - 1;
-        }
-    }
-    LogIndex(low)
-}
-
 /// The votes of a candidate, or the copies that a leader counts of its newest entry while that is uncommitted.
 pub fn counted(world: &World, server: &Server) -> Option<Count> {
     let node = server.node()?;

@@ -28,9 +28,10 @@ pub use election::{ElectionStanding, MissingVotesCause, RefusalGround};
 pub use fate::WriteFate;
 pub(crate) use fate::{FateChange, has_fates, old_leader_with};
 pub use holdup::Holdup;
+pub use leaders::NoWinnerCause;
 pub(crate) use leaders::{
-    Leaders, NoWinnerCause, best_team, can_go_on, current_leader, hears_majority_within, is_deaf,
-    is_followed, is_stranded, removed_but_running, running_leader,
+    Leaders, best_team, can_go_on, current_leader, hears_majority_within, is_deaf, is_followed,
+    is_stranded, removed_but_running, running_leader,
 };
 pub use misleading_commit::{CommitFact, MisleadingCommit};
 pub use overwrite::first_overwritten;

@@ -2,15 +2,13 @@
 
 use flotilla_raft::{AppendResult, LogIndex, NodeId, Role, Rule, RuleChange, Term, VoteRefusal};
 use flotilla_text::i18n::Translated;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::Sentence;
 use super::happenings::{of_operation, operation_text};
 use crate::explain::facts::holders;
 use crate::explain::observed::{Count, Observers, rules_of};
-use crate::explain::wording::{
-    AddedLine, Line, Needed, ServerGroup, Share, client_name, event_line,
-};
+use crate::explain::wording::{Line, Needed, ServerGroup, Share, client_name, event_line};
 use crate::sim::{Happening, MessageHead, MessageSummary, OperationStep, Server, World};
 
 /// A sentence shows at most this many entries from the end of a log.
@@ -24,26 +22,24 @@ fn decision(server: &Server, rule: &Rule) -> Option<Sentence> {
         Rule::GrantVote { to, .. }
             if server.raft().policy.contains(RuleChange::VoteInLowerTerm) =>
         {
-            AddedLine::Votes(id.into(), to, server.hard_state().current_term)
+            Line::Votes(id.into(), to, server.hard_state().current_term)
         }
-        Rule::GrantVote { to, term } => AddedLine::Votes(id.into(), to, term),
+        Rule::GrantVote { to, term } => Line::Votes(id.into(), to, term),
         Rule::RefuseVote { to, why } => match why {
-            VoteRefusal::StaleTerm { current, .. } => {
-                AddedLine::RefusesTerm(id.into(), to, current)
-            }
+            VoteRefusal::StaleTerm { current, .. } => Line::RefusesTerm(id.into(), to, current),
             VoteRefusal::AlreadyVoted { for_node } if for_node == id => {
-                AddedLine::RefusesRival(id.into(), to)
+                Line::RefusesRival(id.into(), to)
             }
             VoteRefusal::AlreadyVoted { for_node } => {
-                AddedLine::RefusesSecondVote(id.into(), to, for_node)
+                Line::RefusesSecondVote(id.into(), to, for_node)
             }
-            VoteRefusal::LogNotUpToDate { .. } => AddedLine::RefusesLog(id.into(), to),
+            VoteRefusal::LogNotUpToDate { .. } => Line::RefusesLog(id.into(), to),
             VoteRefusal::LiveLeader { .. } | VoteRefusal::Promised { .. } | VoteRefusal::NoVote => {
-                AddedLine::Refuses(id.into(), to)
+                Line::RefusesVote(id.into(), to)
             }
         },
 
-        Rule::LeaderCommit { new, .. } => AddedLine::Declares(id, new),
+        Rule::LeaderCommit { new, .. } => Line::Declares(id, new),
         Rule::CommitOnlyOwnTerm {
             index, entry_term, ..
         } if entry_term > Term::ZERO => {
@@ -71,7 +67,7 @@ pub(super) fn for_step(id: NodeId, rule: &Rule, run: Observers<'_>) -> Option<Se
             ..
         } => {
             return Some(
-                AddedLine::RejectsConflict(id.into(), prev_log_index, own, prev_log_term).into(),
+                Line::RejectsConflict(id.into(), prev_log_index, own, prev_log_term).into(),
             );
         }
         Rule::CountVote { from, .. } | Rule::VoteDenied { from } if from != id => {
@@ -84,7 +80,7 @@ pub(super) fn for_step(id: NodeId, rule: &Rule, run: Observers<'_>) -> Option<Se
         }
         Rule::FollowerCommit { old, new } if new > old => {
             if !run.witness.has_committed(server, new) {
-                return Some(AddedLine::Believes(id.into(), new).into());
+                return Some(Line::Believes(id.into(), new).into());
             }
             Line::Learn(group, 1, new)
         }
@@ -100,17 +96,17 @@ fn votes_so_far(server: &Server, world: &World) -> Option<Sentence> {
     };
 
     let votes = Count::new(votes, world.configuration_of(server));
-    let deed = AddedLine::HasVotes(server.id(), Share(votes), Needed(votes));
+    let deed = Line::HasVotes(server.id(), Share(votes), Needed(votes));
     world.config().raft.policy.is_correct().then(|| deed.into())
 }
 
 /// Among the deeds of one hop, a commit tells most, and a refusal more than the usual reply.
 pub(super) const fn weight(deed: &Sentence) -> u8 {
     match deed {
-        Sentence::Line(Line::Commits(..)) | Sentence::Added(AddedLine::Declares(..)) => 3,
+        Sentence::Line(Line::Commits(..)) | Sentence::Line(Line::Declares(..)) => 3,
         Sentence::Line(Line::WaitsForOwnTerm(..) | Line::Reject(..))
-        | Sentence::Added(AddedLine::RefusesLog(..) | AddedLine::RejectsConflict(..)) => 2,
-        Sentence::Line(Line::Store(..)) | Sentence::Added(AddedLine::Votes(..)) => 1,
+        | Sentence::Line(Line::RefusesLog(..) | Line::RejectsConflict(..)) => 2,
+        Sentence::Line(Line::Store(..)) | Sentence::Line(Line::Votes(..)) => 1,
         _ => 0,
     }
 }
@@ -135,7 +131,7 @@ impl DeedReporter {
                     told.extend(logged(happening, world).map(Sentence::Line))
                 }
                 Happening::Rule(id, rule) => told.extend(self.of_rule(id, rule, world)),
-                Happening::Sent(head) => told.extend(rejection(head).map(Sentence::Added)),
+                Happening::Sent(head) => told.extend(rejection(head).map(Sentence::Line)),
                 Happening::Delayed(head, _) => self.delayed.push(head.id),
                 Happening::Delivered(head) if self.delayed.contains(&head.id) => {
                     told.push(late_arrival(head).into())
@@ -146,18 +142,14 @@ impl DeedReporter {
                 } => told.extend(result(number, world)),
                 _ => {}
             }
-            told.extend(new_state(happening, world).into_iter().map(Sentence::Added));
+            told.extend(new_state(happening, world).into_iter().map(Sentence::Line));
         }
 
         // A step reports its write last, although it applies what it has just stored.
         told.sort_by_key(|sentence| {
             matches!(
                 sentence,
-                Sentence::Added(
-                    AddedLine::Applies(..)
-                        | AddedLine::SkipsRetry(..)
-                        | AddedLine::SkipsExpired(..)
-                )
+                Sentence::Line(Line::Applies(..) | Line::SkipsRetry(..) | Line::SkipsExpired(..))
             )
         });
         told
@@ -169,20 +161,20 @@ impl DeedReporter {
         let deed = match rule {
             Rule::StartElection { term } => {
                 self.counted.retain(|&(candidate, _)| candidate != id);
-                AddedLine::Campaigns(id, term)
+                Line::StartsElection(id, term)
             }
             Rule::CountVote { from, .. } if from != id => self.counts(server, from, world)?,
             Rule::BecomeLeader { term } => return Some(Line::RecordedLeader(id, term).into()),
-            Rule::HigherTerm { new, .. } if server.is_leader() => AddedLine::LeadsOn(id, new),
-            Rule::StepDown { .. } => AddedLine::StepsDown(id),
+            Rule::HigherTerm { new, .. } if server.is_leader() => Line::LeadsOn(id, new),
+            Rule::StepDown { .. } => Line::StepsDownPlain(id),
             Rule::MatchAdvanced { of, match_index }
                 if log.term_at(match_index).is_some()
                     && !holders(server, match_index, world).contains(of) =>
             {
-                AddedLine::CountsMissingCopy(id, of, match_index)
+                Line::CountsMissingCopy(id, of, match_index)
             }
             Rule::ReadConfirmed { index } if index < log.last_index() => {
-                AddedLine::ServesRead(id, index, log.last_index())
+                Line::ServesRead(id, index, log.last_index())
             }
             _ => return decision(server, &rule),
         };
@@ -190,7 +182,7 @@ impl DeedReporter {
     }
 
     /// Tells only of votes that Raft would not count.
-    fn counts(&mut self, candidate: &Server, voter: NodeId, world: &World) -> Option<AddedLine> {
+    fn counts(&mut self, candidate: &Server, voter: NodeId, world: &World) -> Option<Line> {
         let id = candidate.id();
         let term = world
             .happenings()
@@ -201,10 +193,10 @@ impl DeedReporter {
             })?;
 
         if term != candidate.hard_state().current_term {
-            return Some(AddedLine::CountsOtherTerm(id, voter, term));
+            return Some(Line::CountsOtherTerm(id, voter, term));
         }
         if self.counted.contains(&(id, voter)) {
-            return Some(AddedLine::CountsAgain(id, voter));
+            return Some(Line::CountsAgain(id, voter));
         }
         self.counted.push((id, voter));
         None
@@ -212,7 +204,7 @@ impl DeedReporter {
 }
 
 /// The changes of a server's vote, log and state machine.
-fn new_state(happening: &Happening, world: &World) -> Vec<AddedLine> {
+fn new_state(happening: &Happening, world: &World) -> Vec<Line> {
     let mut deeds = Vec::new();
     match *happening {
         Happening::Wrote {
@@ -225,12 +217,12 @@ fn new_state(happening: &Happening, world: &World) -> Vec<AddedLine> {
                 && written.voted_for.is_none()
                 && !adopts_term(world)
             {
-                deeds.push(AddedLine::HasNoVote(node, written.current_term));
+                deeds.push(Line::HasNoVote(node, written.current_term));
             }
 
             if let Some((first, _, removed)) = log {
                 if removed > 0 {
-                    deeds.push(AddedLine::Deletes(node.into(), first));
+                    deeds.push(Line::Deletes(node.into(), first));
                 }
                 deeds.extend(world.server(node).map(has_log));
             }
@@ -245,17 +237,17 @@ fn new_state(happening: &Happening, world: &World) -> Vec<AddedLine> {
                 .happenings()
                 .contains(&Happening::SessionExpired { node, index }) =>
         {
-            deeds.push(AddedLine::SkipsExpired(node, index))
+            deeds.push(Line::SkipsExpired(node, index))
         }
         Happening::Applied {
             node,
             index,
             duplicate: true,
             ..
-        } => deeds.push(AddedLine::SkipsRetry(node, index)),
+        } => deeds.push(Line::SkipsRetry(node, index)),
         Happening::Applied {
             node, index, term, ..
-        } => deeds.push(AddedLine::Applies(node.into(), index, term)),
+        } => deeds.push(Line::Applies(node.into(), index, term)),
         _ => {}
     }
     deeds
@@ -299,21 +291,21 @@ fn adopts_term(world: &World) -> bool {
         .any(|happening| matches!(happening, Happening::Rule(_, Rule::HigherTerm { .. })))
 }
 
-fn rejection(head: MessageHead) -> Option<AddedLine> {
+fn rejection(head: MessageHead) -> Option<Line> {
     let MessageSummary::AppendEntriesReply(result) = head.says else {
         return None;
     };
     match result {
         AppendResult::Matched { .. } => None,
-        AppendResult::StaleTerm => Some(AddedLine::RejectsTerm(head.from.into(), head.to)),
+        AppendResult::StaleTerm => Some(Line::RejectsTerm(head.from.into(), head.to)),
         AppendResult::Conflict { prev_log_index, .. } => {
-            Some(AddedLine::RejectsLog(head.from, head.to, prev_log_index))
+            Some(Line::RejectsLog(head.from, head.to, prev_log_index))
         }
     }
 }
 
 /// The sentence for the arrival of a message that a step has delayed. `None` if a deed of its receiver tells more.
-pub(super) fn of_delayed(head: MessageHead, run: Observers<'_>) -> Option<AddedLine> {
+pub(super) fn of_delayed(head: MessageHead, run: Observers<'_>) -> Option<Line> {
     let world = run.world;
     if world.under_load()
         || rules_of(head.to, world).any(|rule| for_step(head.to, rule, run).is_some())
@@ -331,28 +323,28 @@ pub(super) fn of_delayed(head: MessageHead, run: Observers<'_>) -> Option<AddedL
     // A changed rule may delete the entries that follow, or lower commitIndex.
     let changes_nothing = run.is_correct_and_safe();
     Some(if has_entries && is_accepted && changes_nothing {
-        AddedLine::HasDelayedEntries(head.to, head.from)
+        Line::HasDelayedEntries(head.to, head.from)
     } else {
         late_arrival(head)
     })
 }
 
-const fn late_arrival(head: MessageHead) -> AddedLine {
+const fn late_arrival(head: MessageHead) -> Line {
     if let MessageSummary::AppendEntries {
         previous, entries, ..
     } = head.says
     {
         let last = LogIndex(previous.0.0 + entries);
-        AddedLine::GetsDelayedEntries(head.to, head.from, head.term, last)
+        Line::GetsDelayedEntries(head.to, head.from, head.term, last)
     } else {
-        AddedLine::GetsDelayed(head.to, head.kind(), head.from, head.term)
+        Line::GetsDelayed(head.to, head.kind(), head.from, head.term)
     }
 }
 
-fn has_log(server: &Server) -> AddedLine {
+fn has_log(server: &Server) -> Line {
     let log = server.log();
     if log.last_index() == LogIndex::ZERO {
-        return AddedLine::HasEmptyLog(server.id().into());
+        return Line::HasEmptyLog(server.id().into());
     }
 
     let first = log.first_index().max(LogIndex(
@@ -362,15 +354,15 @@ fn has_log(server: &Server) -> AddedLine {
     let terms = log
         .iter_from(first)
         .map(|(_, entry)| entry.term.to_string());
-    let terms = joined(omitted.into_iter().chain(terms), ", ");
-    AddedLine::HasLog(server.id().into(), format!("[{terms}]"))
+    let terms = join(omitted.into_iter().chain(terms), ", ");
+    Line::HasLog(server.id().into(), format!("[{terms}]"))
 }
 
-fn restart(server: &Server) -> [AddedLine; 2] {
+fn restart(server: &Server) -> [Line; 2] {
     let state = server.hard_state();
     let restarts = match state.voted_for {
-        Some(candidate) => AddedLine::RestartsWithVote(server.id(), state.current_term, candidate),
-        None => AddedLine::Restarts(server.id(), state.current_term),
+        Some(candidate) => Line::RestartsWithVote(server.id(), state.current_term, candidate),
+        None => Line::Restarts(server.id(), state.current_term),
     };
     [restarts, has_log(server)]
 }
@@ -382,5 +374,5 @@ fn result(number: u64, world: &World) -> Option<Sentence> {
     }
 
     let client = client_name(record, world)?;
-    Some(AddedLine::Confirmed(client, operation_text(record)).into())
+    Some(Line::Confirmed(client, operation_text(record)).into())
 }

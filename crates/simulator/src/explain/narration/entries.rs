@@ -12,7 +12,7 @@ use crate::explain::observed::majority::configuration_of_commit;
 use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
 use crate::explain::wording::short_form;
 pub(super) use crate::explain::wording::shortened;
-use crate::explain::wording::{AddedLine, EntryName, InWords, Line, ServerGroup, TheClient};
+use crate::explain::wording::{EntryName, InWords, Line, ServerGroup, TheClient};
 use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, OperationRecord, Server, Unwritten, World,
@@ -234,7 +234,7 @@ fn lasting_entry(record: &OperationRecord, run: Observers<'_>) -> Option<Operati
 }
 
 /// The line for a server that has just deleted a further entry of a committed write.
-pub(super) fn removed_spare(happening: &Happening, run: Observers<'_>) -> Option<AddedLine> {
+pub(super) fn removed_spare(happening: &Happening, run: Observers<'_>) -> Option<Line> {
     let Happening::Rule(node, Rule::TruncateConflict { first, last }) = *happening else {
         return None;
     };
@@ -251,9 +251,7 @@ pub(super) fn removed_spare(happening: &Happening, run: Observers<'_>) -> Option
         let mut entries = run.witness.entries_of(record.number).flatten();
         entries
             .any(|entry| entry != kept && is_removed(entry))
-            .then(|| {
-                AddedLine::DeletesSpare(node.into(), short_form(&record.operation), kept.index)
-            })
+            .then(|| Line::DeletesSpare(node.into(), short_form(&record.operation), kept.index))
     })
 }
 
@@ -296,7 +294,7 @@ pub(super) fn on_majority_in_vain(
     leader: &Server,
     last: LogIndex,
     run: Observers<'_>,
-) -> Option<(AddedLine, Term)> {
+) -> Option<(Line, Term)> {
     let Observers { world, witness, .. } = run;
     if world.under_load() || !world.config().raft.policy.is_correct() {
         return None;
@@ -309,7 +307,7 @@ pub(super) fn on_majority_in_vain(
         world.configuration_of(leader),
     );
     let name = entry_name(index, entry, operation, world);
-    let line = AddedLine::OnMajorityUncommitted(name, leader.id(), index);
+    let line = Line::OnMajorityUncommitted(name, leader.id(), index);
     copies.is_quorum().then_some((line, entry.term))
 }
 
@@ -394,10 +392,10 @@ fn has_just_committed(leader: NodeId, index: LogIndex, world: &World, witness: &
 }
 
 /// Names all that a crash has just taken from a server's memory. Under load, that is no news.
-pub(super) fn unwritten(node: NodeId, world: &World) -> Option<AddedLine> {
+pub(super) fn unwritten(node: NodeId, world: &World) -> Option<Line> {
     let lost = world.server(node)?.lost_in_crash;
     let is_news = lost != Unwritten::default() && !world.under_load() && world.coverage().is_none();
-    is_news.then_some(AddedLine::CrashedUnwritten(node, InWords(lost)))
+    is_news.then_some(Line::CrashedUnwritten(node, InWords(lost)))
 }
 
 /// The third sentence of a write: a follower learns of the commit that the headline `last` has told.
@@ -409,8 +407,7 @@ pub(super) fn learned(
     run: Observers<'_>,
 ) -> Option<(Sentence, Term)> {
     let (Sentence::Line(Line::Committed(told, ..))
-    | Sentence::Added(AddedLine::CommitsAlone(told) | AddedLine::FollowersLearn(_, told, _))) =
-        last
+    | Sentence::Line(Line::CommitsAlone(told) | Line::FollowersLearn(_, told, _))) = last
     else {
         return None;
     };
@@ -423,7 +420,7 @@ pub(super) fn learned(
     let name = entry_name(new, entry, &command(entry)?.operation, run.world);
     (name == *told).then(|| {
         (
-            AddedLine::FollowersLearn(follower.id().into(), name, new).into(),
+            Line::FollowersLearn(follower.id().into(), name, new).into(),
             entry.term,
         )
     })

@@ -8,7 +8,7 @@ use crate::explain::facts::{
 };
 use crate::explain::observed::Observers;
 use crate::explain::observed::majority::newest_configuration;
-use crate::explain::wording::AddedLine;
+use crate::explain::wording::Line;
 use crate::sim::{Happening, Outcome};
 
 /// The numbers of the writes that were gone at the last look, by what the story has told of them.
@@ -19,7 +19,7 @@ pub(super) struct GoneWrites {
 }
 
 impl GoneWrites {
-    pub(super) fn of_event(&mut self, run: Observers<'_>) -> Vec<AddedLine> {
+    pub(super) fn of_event(&mut self, run: Observers<'_>) -> Vec<Line> {
         let world = run.world;
         if world.under_load() || !world.happenings().iter().any(may_end_write) || !has_fates(run) {
             return Vec::new();
@@ -45,10 +45,10 @@ impl GoneWrites {
 
         let of_doomed = doomed
             .last()
-            .map(|newest| AddedLine::Doomed(writes(&doomed), newest.number));
+            .map(|newest| Line::Doomed(writes(&doomed), newest.number));
         let of_gone = gone
             .last()
-            .map(|newest| AddedLine::Gone(writes(&gone), gone.len(), newest.number));
+            .map(|newest| Line::Gone(writes(&gone), gone.len(), newest.number));
         of_doomed.into_iter().chain(of_gone).collect()
     }
 }

@@ -2,11 +2,11 @@
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Term};
 use flotilla_text::i18n::Translated;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::entries::shortened;
 use super::{Sentence, short_form};
-use crate::explain::wording::{AddedLine, Capital, Line, TheClient, client_name, on_one_line};
+use crate::explain::wording::{Capital, Line, TheClient, client_name, on_one_line};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
     Happening, OperationFailure, OperationRecord, OperationStep, Outcome, Server, World,
@@ -40,9 +40,9 @@ fn elects_leader(world: &World) -> bool {
 
 pub(super) fn of_happening(happening: &Happening, world: &World) -> Option<Sentence> {
     match *happening {
-        Happening::Wiped(node) => Some(AddedLine::Wiped(node).into()),
+        Happening::Wiped(node) => Some(Line::Wiped(node).into()),
         Happening::Restarted(node) if is_blank(world.server(node)?) => {
-            Some(AddedLine::RestartsEmpty(node).into())
+            Some(Line::RestartsEmpty(node).into())
         }
         Happening::Operation { number, .. } if world.trail(number).is_some() => None,
         Happening::Operation {
@@ -56,7 +56,7 @@ pub(super) fn of_happening(happening: &Happening, world: &World) -> Option<Sente
         {
             let key = on_one_line(record.operation.key());
             let client = Capital(TheClient::of(number, world));
-            Some(AddedLine::Mismatches(client, operation_text(record), key, number).into())
+            Some(Line::Mismatches(client, operation_text(record), key, number).into())
         }
         _ => line_of(happening, world).map(Sentence::Line),
     }
@@ -113,7 +113,7 @@ fn partitioned(groups: &[NodeSet], world: &World) -> Option<Line> {
         return is_whole.then_some(Line::Healed);
     }
     let groups = groups.iter().filter(|group| !group.is_empty());
-    Some(Line::Partitioned(joined(groups, " | ")))
+    Some(Line::Partitioned(join(groups, " | ")))
 }
 
 /// The links that somebody has just cut, or mended: `S1 ↔ S2, S3 → S4`. `None`: the cut is part of a
@@ -141,7 +141,7 @@ fn links(world: &World, cut: bool) -> Option<String> {
             Some(format!("{from} → {to}"))
         }
     });
-    Some(joined(names, ", "))
+    Some(join(names, ", "))
 }
 
 pub(super) fn of_operation(

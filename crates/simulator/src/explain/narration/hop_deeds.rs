@@ -4,7 +4,7 @@ use flotilla_raft::{NodeId, NodeSet, Rule, Term};
 
 use super::{Sentence, Utterance, deeds};
 use crate::explain::observed::Observers;
-use crate::explain::wording::{AddedLine, Several};
+use crate::explain::wording::{Line, Several};
 use crate::sim::Happening;
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -48,7 +48,7 @@ impl HopDeeds {
 
             let chosen = match self.chosen.as_ref().map(|deed| &deed.sentence) {
                 // A count of votes is outdated by the next.
-                Some(Sentence::Added(AddedLine::HasVotes(..))) | None => Some(sentence),
+                Some(Sentence::Line(Line::HasVotes(..))) | None => Some(sentence),
                 Some(earlier) if deeds::weight(earlier) < deeds::weight(&sentence) => {
                     Some(sentence)
                 }
@@ -63,14 +63,14 @@ impl HopDeeds {
     /// If the chosen deed tells the votes for a candidate, this tells the refusals, and the other way round.
     pub(super) fn other_side(&self) -> Option<Sentence> {
         Some(match self.chosen.as_ref()?.sentence {
-            Sentence::Added(AddedLine::Votes(_, candidate, _)) => {
-                AddedLine::Refuses(self.voters(candidate, None)?, candidate).into()
+            Sentence::Line(Line::Votes(_, candidate, _)) => {
+                Line::RefusesVote(self.voters(candidate, None)?, candidate).into()
             }
-            Sentence::Added(AddedLine::RefusesLog(_, candidate)) => {
+            Sentence::Line(Line::RefusesLog(_, candidate)) => {
                 let mut replies = self.replies.iter();
                 let term = replies
                     .find_map(|reply| reply.granted.filter(|_| reply.candidate == candidate))?;
-                AddedLine::Votes(self.voters(candidate, Some(term))?, candidate, term).into()
+                Line::Votes(self.voters(candidate, Some(term))?, candidate, term).into()
             }
             _ => return None,
         })
@@ -87,7 +87,7 @@ impl HopDeeds {
 
 const fn vote_reply(voter: NodeId, rule: &Rule, deed: &Sentence) -> Option<VoteReply> {
     let (candidate, granted) = match (rule, deed) {
-        (_, &Sentence::Added(AddedLine::Votes(_, candidate, term))) => (candidate, Some(term)),
+        (_, &Sentence::Line(Line::Votes(_, candidate, term))) => (candidate, Some(term)),
         (&Rule::RefuseVote { to, .. }, _) => (to, None),
         _ => return None,
     };

@@ -5,7 +5,7 @@ use flotilla_raft::Refusal;
 use super::happenings::{of_operation, operation_text};
 use super::{Sentence, requests, short_form};
 use crate::explain::observed::{ClientNews, client_news};
-use crate::explain::wording::{AddedLine, Line, timeout_chosen};
+use crate::explain::wording::{Line, timeout_chosen};
 use crate::sim::{ClientFinding, EventId, Happening, OperationRecord, OperationStep, World};
 
 /// The sentences about the steps and the news of the clients in the last event.
@@ -15,41 +15,37 @@ pub(super) fn of_event(world: &World) -> Vec<Sentence> {
         .iter()
         .filter_map(|happening| match *happening {
             Happening::WillLoseReply(beside) => {
-                Some(AddedLine::WillLoseReply(world.letter_beside(beside)))
+                Some(Line::WillLoseReply(world.letter_beside(beside)))
             }
             Happening::TimeoutChosen(server, lasts) => timeout_chosen(server, lasts, world),
             _ => None,
         });
     let lines = client_news(world).filter_map(|(request, news)| of_news(request, news, world));
-    of_steps.chain(lines).map(Sentence::Added).collect()
+    of_steps.chain(lines).map(Sentence::Line).collect()
 }
 
-fn of_news(request: u64, news: ClientNews, world: &World) -> Option<AddedLine> {
+fn of_news(request: u64, news: ClientNews, world: &World) -> Option<Line> {
     let client = world.lab_client_of(request)?.letter;
     let record = world.operation(request)?;
     let finding = match news {
         ClientNews::Finding(finding) => finding,
-        ClientNews::InVain => return Some(AddedLine::SearchesInVain(client, request)),
+        ClientNews::InVain => return Some(Line::SearchesInVain(client, request)),
         ClientNews::LostResult => {
-            return Some(AddedLine::ResultLost(
-                client,
-                operation_text(record),
-                request,
-            ));
+            return Some(Line::ResultLost(client, operation_text(record), request));
         }
         ClientNews::LostMessage(server) => {
-            return Some(AddedLine::CutLoses(client, server, request));
+            return Some(Line::CutLoses(client, server, request));
         }
     };
 
     Some(match finding {
-        ClientFinding::Down(server) => AddedLine::FindsDown(client, server, request),
-        ClientFinding::Unreachable(server) => AddedLine::CannotConnect(client, server, request),
-        ClientFinding::Silent(server) => AddedLine::LeavesSilent(client, server, request),
-        ClientFinding::Hint { by, leader } => AddedLine::GetsHint(client, by, leader, request),
-        ClientFinding::NoHint(server) => AddedLine::GetsNoHint(client, server, request),
+        ClientFinding::Down(server) => Line::FindsDown(client, server, request),
+        ClientFinding::Unreachable(server) => Line::CannotConnect(client, server, request),
+        ClientFinding::Silent(server) => Line::LeavesSilent(client, server, request),
+        ClientFinding::Hint { by, leader } => Line::GetsHint(client, by, leader, request),
+        ClientFinding::NoHint(server) => Line::GetsNoHint(client, server, request),
         ClientFinding::UselessHint { by, leader } => {
-            AddedLine::GetsUselessHint(client, by, leader, request)
+            Line::GetsUselessHint(client, by, leader, request)
         }
         ClientFinding::Crashed(server) | ClientFinding::SteppedDown(server) => {
             return requests::abandoned(record, server, world);
@@ -80,7 +76,7 @@ pub(super) fn of_step(
         OperationStep::Refused(server, Refusal::HandsOver { to }) => {
             Line::HandsOver(server, operation_text(record), to).into()
         }
-        OperationStep::Retried if is_press => AddedLine::Retries(client, write, number).into(),
+        OperationStep::Retried if is_press => Line::ClientRetries(client, write, number).into(),
         OperationStep::SessionExpired(_) if record.ended.is_some() => {
             Line::SessionExpired(write).into()
         }

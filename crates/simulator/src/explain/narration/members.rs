@@ -6,7 +6,7 @@ use super::{Sentence, names, translated};
 use crate::explain::facts::{ChangeStanding, current_leader, lack_nothing, team};
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::observed::{Count, Observers, Witness};
-use crate::explain::wording::{AddedLine, InWords, Line, Needed, Several, Share};
+use crate::explain::wording::{InWords, Line, Needed, Several, Share};
 use crate::sim::{Happening, Server, World};
 
 pub(super) fn of_rule(
@@ -33,12 +33,12 @@ pub(super) fn of_rule(
             Some(if absent.is_empty() || configuration.is_joint() {
                 appended(before, configuration)
             } else {
-                AddedLine::PromotesAbsent(server.id(), Several(absent)).into()
+                Line::PromotesAbsent(server.id(), Several(absent)).into()
             })
         }
         Rule::LeaderCommit { old, new } => committed(server.id(), old, new, world, witness),
         Rule::LeaderRemoved { index } if index <= server.commit_index() => {
-            Some(AddedLine::Retires(server.id()).into())
+            Some(Line::Retires(server.id()).into())
         }
         _ => None,
     }
@@ -56,7 +56,7 @@ fn appended(before: Configuration, configuration: Configuration) -> Sentence {
         ))
         .into()
     } else if !new_learners.is_empty() {
-        AddedLine::Joins(Several(new_learners)).into()
+        Line::Joins(Several(new_learners)).into()
     } else if configuration.learners().is_empty() {
         Line::Members(names(configuration.voters())).into()
     } else {
@@ -80,7 +80,7 @@ pub(super) fn committed(
     else {
         return None;
     };
-    Some(AddedLine::ChangeCommitted(Several(voters), index).into())
+    Some(Line::ChangeCommitted(Several(voters), index).into())
 }
 
 /// Names the changes that a crash or the end of a leader's office has just taken away.
@@ -91,20 +91,20 @@ pub(super) fn dropped(id: NodeId, run: Observers<'_>) -> Option<Sentence> {
         return None;
     };
     let count = changes.len();
-    Some(AddedLine::ChangesDropped(id, InWords(changes), count).into())
+    Some(Line::ChangesDropped(id, InWords(changes), count).into())
 }
 
 /// Says why a leader cannot finish its membership change. `None` if it has none, or if nothing is in the way.
-pub(super) fn stuck_at(leader: &Server, run: Observers<'_>) -> Option<AddedLine> {
+pub(super) fn stuck_at(leader: &Server, run: Observers<'_>) -> Option<Line> {
     match ChangeStanding::at(leader, run.world, run.witness)? {
         ChangeStanding::UnderWay { possible, .. } => (!possible.is_quorum())
-            .then(|| AddedLine::ChangeStuck(leader.id(), Share(possible), Needed(possible))),
+            .then(|| Line::ChangeStuck(leader.id(), Share(possible), Needed(possible))),
         ChangeStanding::Waiting { absent, .. } if absent.is_empty() => None,
         ChangeStanding::Waiting { absent, .. } => Some(
             if lack_nothing(absent, leader, leader.log().last_index(), run.world) {
-                AddedLine::ChangeAwaitsReply(Several(absent), leader.id())
+                Line::ChangeAwaitsReply(Several(absent), leader.id())
             } else {
-                AddedLine::ChangeAwaits(Several(absent), leader.id())
+                Line::ChangeAwaits(Several(absent), leader.id())
             },
         ),
         ChangeStanding::Done { .. }

@@ -13,9 +13,7 @@ use crate::explain::facts::{
     overtaking_write, team,
 };
 use crate::explain::observed::{Count, Observers};
-use crate::explain::wording::{
-    AddedLine, Capital, Line, Several, Share, TheClient, on_one_line, quoted,
-};
+use crate::explain::wording::{Capital, Line, Several, Share, TheClient, on_one_line, quoted};
 use crate::sim::kv::Operation;
 use crate::sim::{Happening, OperationRecord, OperationStep, World};
 
@@ -50,7 +48,7 @@ impl MilestoneWatch {
         if run.chronicle.is_delayed_arrival
             && let Some(&Happening::Delivered(head)) = world.happenings().first()
         {
-            told.extend(deeds::of_delayed(head, run).map(Sentence::Added));
+            told.extend(deeds::of_delayed(head, run).map(Sentence::Line));
         }
 
         for happening in world.happenings() {
@@ -68,7 +66,7 @@ impl MilestoneWatch {
                 Happening::Rule(node, Rule::HigherTerm { from, old, new })
                     if servers::is_outrun(node, old, run) =>
                 {
-                    told.push(AddedLine::Outrun(node, old, from, new).into())
+                    told.push(Line::Outrun(node, old, from, new).into())
                 }
                 Happening::Restarted(node) => self.recoveries.begin(node, run),
                 Happening::Crashed(node) => told.extend(members::dropped(node, run)),
@@ -87,7 +85,7 @@ impl MilestoneWatch {
                 Happening::Delivered(head) | Happening::Lost(head, _)
                     if head.kind() == MessageKind::RequestVoteReply =>
                 {
-                    told.extend(self.failed_term(head.term, run).map(Sentence::Added))
+                    told.extend(self.failed_term(head.term, run).map(Sentence::Line))
                 }
                 Happening::Operation {
                     number,
@@ -105,18 +103,18 @@ impl MilestoneWatch {
                         OperationStep::ConnectionReset(node)
                         | OperationStep::Refused(node, Refusal::Deposed),
                 } if let Some(record) = world.operation(number) => {
-                    told.extend(requests::abandoned(record, node, world).map(Sentence::Added));
+                    told.extend(requests::abandoned(record, node, world).map(Sentence::Line));
                 }
                 _ => {}
             }
         }
 
-        told.extend(self.recoveries.of_event(run).map(Sentence::Added));
+        told.extend(self.recoveries.of_event(run).map(Sentence::Line));
         told.extend(
             self.gone_writes
                 .of_event(run)
                 .into_iter()
-                .map(Sentence::Added),
+                .map(Sentence::Line),
         );
         told.extend(super::lab_clients::of_event(world));
         if !self.changes.is_empty()
@@ -124,13 +122,8 @@ impl MilestoneWatch {
             && !lost.servers.is_empty()
         {
             told.push(
-                AddedLine::ChangeSuperseded(
-                    lost.leader,
-                    lost.term,
-                    lost.index,
-                    Several(lost.servers),
-                )
-                .into(),
+                Line::ChangeSuperseded(lost.leader, lost.term, lost.index, Several(lost.servers))
+                    .into(),
             );
         }
         if self.lacks_majority
@@ -142,19 +135,17 @@ impl MilestoneWatch {
         told
     }
 
-    fn failed_term(&mut self, term: Term, run: Observers<'_>) -> Option<AddedLine> {
+    fn failed_term(&mut self, term: Term, run: Observers<'_>) -> Option<Line> {
         match self.failed_terms.judge(term, run)? {
-            ElectionStanding::Split(candidates) => {
-                Some(AddedLine::SplitVote(term, Several(candidates)))
-            }
-            ElectionStanding::Outvoted(rival) => Some(AddedLine::VotesStayAway(rival, term)),
+            ElectionStanding::Split(candidates) => Some(Line::SplitVote(term, Several(candidates))),
+            ElectionStanding::Outvoted(rival) => Some(Line::VotesStayAway(rival, term)),
             _ => None,
         }
     }
 }
 
 /// `None` unless the last event leaves a leader in office with a majority in its own term.
-fn regained_majority(world: &World) -> Option<AddedLine> {
+fn regained_majority(world: &World) -> Option<Line> {
     let mut happenings = world.happenings().iter();
     if !happenings.any(|happening| {
         changes_connectivity(happening)
@@ -171,7 +162,7 @@ fn regained_majority(world: &World) -> Option<AddedLine> {
     let mut voters = team.nodes().iter().filter_map(|id| world.server(id));
     let is_followed =
         voters.all(|voter| voter.hard_state().current_term <= leader.hard_state().current_term);
-    (team.is_quorum() && is_followed).then(|| AddedLine::RegainsMajority(leader.id(), Share(team)))
+    (team.is_quorum() && is_followed).then(|| Line::RegainsMajority(leader.id(), Share(team)))
 }
 
 /// Gives the reason if the event has a sentence with one.
@@ -190,7 +181,7 @@ fn step_down(node: NodeId, run: Observers<'_>) -> Sentence {
             ) if *id == node => servers::of_rule(node, rule, run.world, run.witness),
             _ => None,
         });
-    with_reason.unwrap_or(AddedLine::StepsDown(node).into())
+    with_reason.unwrap_or(Line::StepsDownPlain(node).into())
 }
 
 /// The sentence for a request that has just ended.
@@ -199,14 +190,12 @@ fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
     let is_read = record.operation.is_read();
     let client = TheClient::of(record.number, run.world);
     let deed = match ClientKnowledge::of(record, run) {
-        ClientKnowledge::Mismatch(_) | ClientKnowledge::Stale(_) if !is_read => {
-            AddedLine::Mismatches(
-                Capital(client),
-                what,
-                on_one_line(record.operation.key()),
-                record.number,
-            )
-        }
+        ClientKnowledge::Mismatch(_) | ClientKnowledge::Stale(_) if !is_read => Line::Mismatches(
+            Capital(client),
+            what,
+            on_one_line(record.operation.key()),
+            record.number,
+        ),
         ClientKnowledge::Value(_) | ClientKnowledge::Mismatch(_) | ClientKnowledge::Stale(_) => {
             let line = happenings::of_operation(record, OperationStep::Ok, run.world)?;
             return Some(Sentence::Line(match client.0 {
@@ -215,9 +204,9 @@ fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
             }));
         }
         ClientKnowledge::Saved | ClientKnowledge::SavedButLost => saved(record, run)?,
-        ClientKnowledge::Refused => AddedLine::Fails(what, record.number),
+        ClientKnowledge::Refused => Line::Fails(what, record.number),
         ClientKnowledge::NoResult(MissingResult::GivenUp) if is_read => {
-            AddedLine::GetsNoReply(Capital(client), what, record.number)
+            Line::EndsWithoutReply(Capital(client), what, record.number)
         }
         // A write ends like this only if its session has expired, which has a line of its own.
         ClientKnowledge::NoResult(_) => return None,
@@ -226,30 +215,26 @@ fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
 }
 
 /// The sentence for a write that has succeeded.
-fn saved(record: &OperationRecord, run: Observers<'_>) -> Option<AddedLine> {
+fn saved(record: &OperationRecord, run: Observers<'_>) -> Option<Line> {
     let number = record.number;
     let write = short_form(&record.operation);
     if let Some(later) = overtaking_write(record, run) {
-        return Some(AddedLine::SavedLate(
-            short_form(&later.operation),
-            write,
-            number,
-        ));
+        return Some(Line::SavedLate(short_form(&later.operation), write, number));
     }
     if run
         .world
         .trail(number)
         .is_some_and(|trail| trail.was_already_saved)
     {
-        return Some(AddedLine::AlreadySaved(record.answered_by?, write, number));
+        return Some(Line::AlreadySaved(record.answered_by?, write, number));
     }
 
     let client = Capital(TheClient::of(number, run.world));
     Some(match &record.operation {
-        Operation::Delete { key } => AddedLine::Deleted(client, quoted(key), write, number),
+        Operation::Delete { key } => Line::Deleted(client, quoted(key), write, number),
         Operation::Cas { key, value, .. } => {
-            AddedLine::Swapped(client, quoted(key), quoted(value), write, number)
+            Line::Swapped(client, quoted(key), quoted(value), write, number)
         }
-        Operation::Put { .. } | Operation::Get { .. } => AddedLine::Saved(client, write, number),
+        Operation::Put { .. } | Operation::Get { .. } => Line::Saved(client, write, number),
     })
 }

@@ -64,15 +64,13 @@ use crate::explain::facts::{
 use crate::explain::observed::hops::Hops;
 use crate::explain::observed::{Observers, Witness};
 pub(crate) use crate::explain::wording::short_form;
-use crate::explain::wording::{
-    AddedLine, Damage, ElectionLoopCause, InWords, Line, Say, Topic, typeset,
-};
+use crate::explain::wording::{Damage, ElectionLoopCause, InWords, Line, Say, Topic, typeset};
 use crate::sim::{Server, World};
 
 /// The latest line of a run's narration.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Narration {
-    pub line: Arc<Line>,
+    pub sentence: Arc<Sentence>,
     pub at: Time,
     /// The number of the line's event, or 0 at the start.
     pub event: u64,
@@ -80,8 +78,6 @@ pub struct Narration {
     pub term: Term,
     /// The index and term of the last committed entry that a server has erased. Raft's rules never do that.
     pub erased: Option<(LogIndex, Term)>,
-    /// The value behind `line`. The page shows its words.
-    pub sentence: Arc<Sentence>,
     /// `None` if the sentence only repeats an action.
     pub question: Option<WhyQuestion>,
     /// The latest headline that had a question.
@@ -140,7 +136,6 @@ impl Utterance {
 impl Default for Narration {
     fn default() -> Self {
         Self {
-            line: Arc::new(Line::NobodyLeads),
             at: Time::ZERO,
             event: 0,
             term: Term::ZERO,
@@ -190,7 +185,7 @@ impl Narration {
             && let Some(client) = world.lab_clients().skip(self.clients_before).last()
         {
             self.addition = Some(Arc::new(
-                AddedLine::NewClient(client.letter, client.beside).into(),
+                Line::NewClient(client.letter, client.beside).into(),
             ));
         }
         self
@@ -266,7 +261,7 @@ impl Narration {
             .election_loop
             .observe(run, self.acted == run.world.events())
         {
-            milestones.push(AddedLine::Unsettled(InWords(cause)).into());
+            milestones.push(Line::Unsettled(InWords(cause)).into());
         } else if self.election_loop.told.is_none() {
             self.story.end_election_loop();
         }
@@ -298,7 +293,7 @@ impl Narration {
         // A stop of *Step* at a client's reply tells that reply, although it repeats the commit.
         let reply = told
             .iter()
-            .find(|told| matches!(told.sentence, Sentence::Added(AddedLine::Saved(..))))
+            .find(|told| matches!(told.sentence, Sentence::Line(Line::Saved(..))))
             .filter(|_| hops.has_ended(run.world))
             .cloned();
         let headline = told
@@ -369,14 +364,14 @@ impl Narration {
         told.sort_by_key(|told| {
             matches!(
                 told.sentence,
-                Sentence::Added(
-                    AddedLine::Abandoned(..)
-                        | AddedLine::RepliesWithoutResult(..)
-                        | AddedLine::Gone(..)
-                        | AddedLine::Doomed(..)
-                        | AddedLine::Fails(..)
-                        | AddedLine::RegainsMajority(..)
-                        | AddedLine::ChangesDropped(..)
+                Sentence::Line(
+                    Line::Abandoned(..)
+                        | Line::RepliesWithoutResult(..)
+                        | Line::Gone(..)
+                        | Line::Doomed(..)
+                        | Line::Fails(..)
+                        | Line::RegainsMajority(..)
+                        | Line::ChangesDropped(..)
                 )
             )
         });
@@ -472,7 +467,6 @@ impl Narration {
     }
 
     fn show(&mut self, utterance: Utterance) {
-        self.line = Arc::new(utterance.sentence.to_line());
         self.sentence = Arc::new(utterance.sentence);
         self.question = utterance.question;
         self.event = utterance.event;

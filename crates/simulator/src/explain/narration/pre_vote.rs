@@ -5,7 +5,7 @@ use std::mem::discriminant;
 use flotilla_raft::{NodeId, NodeSet, Term, VoteRefusal};
 
 use crate::explain::observed::Witness;
-use crate::explain::wording::{AddedLine, InWords, PreVoteGround, PreVoteOutcome, Several};
+use crate::explain::wording::{InWords, Line, PreVoteGround, PreVoteOutcome, Several};
 use crate::sim::{Happening, MessageSummary, Server, World};
 
 /// The line for a server whose PreVote these voters have refused.
@@ -14,7 +14,7 @@ pub(super) fn refused(
     voters: NodeSet,
     world: &World,
     witness: &Witness,
-) -> Option<AddedLine> {
+) -> Option<Line> {
     let id = server.id();
     let term = server.hard_state().current_term;
 
@@ -29,12 +29,7 @@ pub(super) fn refused(
 }
 
 /// The line for a server that leaves the term `old`. `None` unless the refusal of its PreVote has raised the term.
-pub(super) fn outrun(
-    server: &Server,
-    old: Term,
-    world: &World,
-    witness: &Witness,
-) -> Option<AddedLine> {
+pub(super) fn outrun(server: &Server, old: Term, world: &World, witness: &Witness) -> Option<Line> {
     let id = server.id();
     let Some(Happening::Delivered(reply)) = world.happenings().first() else {
         return None;
@@ -57,9 +52,9 @@ fn line(
     voters: NodeSet,
     outcome: PreVoteOutcome,
     witness: &Witness,
-) -> Option<AddedLine> {
+) -> Option<Line> {
     let ground = ground(voters, &witness.campaign(server)?.refused);
-    Some(AddedLine::LosesPreVote(
+    Some(Line::LosesPreVote(
         server,
         Several(voters),
         InWords(outcome),

@@ -2,7 +2,7 @@
 
 use flotilla_raft::LogIndex;
 
-use crate::explain::wording::{AddedLine, Damage, EntryFate, Line, Topic};
+use crate::explain::wording::{Damage, EntryFate, Line, Topic};
 
 /// If two things happen at once, the headline tells the weightier one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
@@ -37,12 +37,19 @@ pub(super) struct Properties<'a> {
 }
 
 impl<'a> Properties<'a> {
-    pub fn of_added_line(line: &'a AddedLine) -> Self {
-        use AddedLine::*;
-        use EntryFate::{Committed, Stored};
+    pub fn of_line(line: &'a Line) -> Self {
+        use Line::*;
 
         match line {
             // Elections.
+            Campaigns(..) | CampaignsNext(..) | CampaignsAlone(..) | AsksFirst(_)
+            | TakesOver(..) => routine().begins(Topic::Election),
+            Leads(..) | LeadsToo(..) | LeadsJoint(..) => outcome(),
+            CampaignsInVain(..)
+            | CampaignsInVainJoint(..)
+            | CampaignInTurn(_)
+            | CampaignsOutside(_) => outcome(),
+            NobodyLeads | CampaignsToo(..) | CampaignTogether(..) | Defeated(..) => routine(),
             WinsPreVote(..)
             | TakesOverLate(..)
             | DisksDelayVotes(..)
@@ -52,24 +59,41 @@ impl<'a> Properties<'a> {
             AsksInVain(..) | Unsettled(_) | SplitVote(..) => outcome(),
             LosesForWrite(.., write) => routine().names_write(write),
             VotesStayAway(..) | Outrun(..) | HearsLeaderAgain(..) => routine().only_for_story(),
-            Campaigns(..) | Votes(..) | HasVotes(..) | HasNoVote(..) | CountsOtherTerm(..)
+            StartsElection(..) | Votes(..) | HasVotes(..) | HasNoVote(..) | CountsOtherTerm(..)
             | CountsAgain(..) | TimeoutChosen(..) => routine(),
             RefusesTerm(..)
             | RefusesSecondVote(..)
             | RefusesRival(..)
             | RefusesLog(..)
-            | Refuses(..) => routine(),
+            | RefusesVote(..) => routine(),
             LosesPreVote(..) | LosesForLog(..) | Loses(..) | LosesToLeader(..)
             | NobodyCanWin(_) => routine(),
 
             // Leaders.
+            StepsDown(..) | LosesMajority(_) => milestone(),
             Deaf(_) => outcome(),
-            StepsDown(_) | Retires(_) | LacksDisksAndReplies(..) => milestone(),
+            StepsDownPlain(_) | Retires(_) | LacksDisksAndReplies(..) => milestone(),
             RegainsMajority(..) => milestone().only_for_story(),
             LeadsOn(..) | TransferFails(..) => routine(),
 
             // Replication.
-            AppendsRetry(_, write) => routine().names_entry(write, Stored),
+            Appends(_, write) => routine().names_entry(write, EntryFate::Stored),
+            Store(.., index) => routine().names_index(*index),
+            Reject(.., index) => routine().only_for_story().names_index(*index),
+            BacksUp(_) => routine(),
+            CaughtUp(..) | GetsSnapshot(..) | Overwrites(..) | StepsDownAndOverwrites(..) => {
+                outcome()
+            }
+            // It names no write.
+            Removed(..) => Self {
+                weight: Weight::Routine,
+                ..outcome()
+            },
+            RemovedWrite(_, entry) => outcome().names_entry(&entry.command, EntryFate::Removed),
+            RemovedAndSentAgain(_, write, _) => outcome().names_entry(write, EntryFate::Removed),
+            ErasedCommitted(_, index) | ErasedDeclared(_, index) => outcome().names_index(*index),
+            Snapshot(_) => routine().begins(Topic::Snapshot),
+            AppendsRetry(_, write) => routine().names_entry(write, EntryFate::Stored),
             RejectsWrite(.., missing) => routine().only_for_story().names_write(missing),
             RejectsConflict(_, index, ..) => routine().only_for_story().names_index(*index),
             RejectsEarly(..) | Repaired(..) | RepairedByOverwriting(..) => {
@@ -89,12 +113,32 @@ impl<'a> Properties<'a> {
             | RejectsTerm(..) => routine(),
 
             // Commits.
-            CommitsAlone(entry) | LearnsCommit(entry, ..) => {
-                outcome().names_entry(&entry.command, Committed)
+            Committed(entry, ..)
+            | CommittedByFew(entry, ..)
+            | CommittedWithEarlier(entry, ..)
+            | CommittedJoint(entry, _)
+            | CommittedWith(entry, ..) => {
+                outcome().names_entry(&entry.command, EntryFate::Committed)
             }
-            OnMajorityUncommitted(entry, ..) => outcome().names_entry(&entry.command, Stored),
+            StaysOpen(entry, ..) | StaysOpenJoint(entry, ..) | Lost(entry, ..) => {
+                outcome().names_entry(&entry.command, EntryFate::Stored)
+            }
+            CommittedUnnoticed(entry) | OnQuorumUnnoticed(entry) => {
+                routine().names_entry(&entry.command, EntryFate::Stored)
+            }
+            Learn(.., index) | Commits(_, index) | WaitsForOwnTerm(_, index) => {
+                routine().names_index(*index)
+            }
+            CannotCommit(..) => outcome(),
+            CannotStore(..) => milestone(),
+            CommitsAlone(entry) | LearnsCommit(entry, ..) => {
+                outcome().names_entry(&entry.command, EntryFate::Committed)
+            }
+            OnMajorityUncommitted(entry, ..) => {
+                outcome().names_entry(&entry.command, EntryFate::Stored)
+            }
             FollowersLearn(_, entry, index) => routine()
-                .names_entry(&entry.command, Committed)
+                .names_entry(&entry.command, EntryFate::Committed)
                 .names_index(*index),
             CommitsInherited(..) => routine().only_for_story(),
             CountsMissingCopy(.., index)
@@ -106,6 +150,18 @@ impl<'a> Properties<'a> {
             | ServesRead(_, index, _) => routine().names_index(*index),
 
             // Crashes and restarts.
+            LeaderCrashed(_)
+            | CrashedBeforeSending(..)
+            | Crashed(..)
+            | CrashedTooMany(..)
+            | EnoughWork(..)
+            | TooFewWork(..)
+            | CrashedPlain(_)
+            | CrashedLast(_) => routine().begins(Topic::Crash),
+            Restarted(_) => routine().begins(Topic::Restart),
+            Paused(_) => routine().begins(Topic::Pause),
+            DiskHangs(_) => routine().begins(Topic::Disk),
+            Resumed(_) | DiskGoesOn(_) => routine(),
             CrashedUnsent(..) | CrashLeavesVoters(..) => routine().begins(Topic::Crash),
             CrashedUnwritten(_, lost) => Self {
                 index: lost.0.entries.map(|(first, _)| first),
@@ -116,14 +172,40 @@ impl<'a> Properties<'a> {
             Rebuilds(_) => milestone(),
             Restarts(..) | RestartsWithVote(..) => routine(),
 
+            // The network.
+            Isolated(_) | Partitioned(_) => routine().begins(Topic::Partition),
+            Cut(_) => routine().begins(Topic::Cut),
+            Mended(_) | Healed | ChaosEnds => routine().begins(Topic::Healing),
+            Chaos => routine().begins(Topic::Chaos),
+            DroppedAppend(..) | DroppedHeartbeat(..) | DroppedReply(..) | DroppedVote(..) => {
+                routine()
+            }
+
             // Membership changes.
+            Members(_) | MembersJoint(_) | Learners(..) => routine().begins(Topic::Members),
+            GivesUp(..) => outcome(),
             Joins(_) | PromotesAbsent(..) => routine().begins(Topic::Members),
             ChangeCommitted(..) | ChangeStuck(..) => outcome(),
             ChangesDropped(..) => routine().only_for_story(),
             ChangeSuperseded(_, _, index, _) => routine().names_index(*index),
             ChangeAwaits(..) | ChangeAwaitsReply(..) => routine(),
 
+            // A request on its way.
+            Writes(_, write) | RequestsWrite(write) => routine()
+                .begins(Topic::Write)
+                .names_entry(write, EntryFate::Requested),
+            Asks(..) | Requests(_) => routine().begins(Topic::Write),
+            StartsRead(..) | RequestsRead(_) => routine().begins(Topic::Read),
+            Retries(write, _) => routine().names_entry(write, EntryFate::Requested),
+            IsDown(..) | NamesLeader(..) | KnowsNoLeader(..) | HandsOver(..) => milestone(),
+            NoAnswer(..) | CrashedMeanwhile(..) | Refuses(..) | WaitsForLeader(_)
+            | WaitsAtPaused(..) => routine(),
+
             // The end of a request.
+            Reads(..) | ReadsNothing(..) | GetsValue(..) | GetsNoValue(..) | CannotRead(..)
+            | SessionExpired(_) => milestone(),
+            SavedOnce(write) => milestone().saves(write).names_write(write),
+            OutcomeUnknown(..) | GetsNoReply(_) => routine(),
             Saved(.., write, request)
             | Deleted(.., write, request)
             | Swapped(.., write, request)
@@ -132,7 +214,7 @@ impl<'a> Properties<'a> {
             | Abandoned(.., request)
             | RepliesWithoutResult(.., request)
             | Fails(_, request)
-            | GetsNoReply(.., request)
+            | EndsWithoutReply(.., request)
             | Mismatches(.., request) => milestone().answers(*request),
             Overtaken(_, write, _) => milestone().names_write(write),
             CannotAsk(..) => milestone(),
@@ -145,29 +227,17 @@ impl<'a> Properties<'a> {
                 routine().setback()
             }
             GetsHint(..) | SearchesInVain(..) | WillLoseReply(_) | ResultLost(..)
-            | CutLoses(..) | Retries(..) | NewClient(..) => routine(),
-        }
-    }
+            | CutLoses(..) | ClientRetries(..) | NewClient(..) => routine(),
 
-    /// [`Line`] is released and cannot grow, so lists with a default serve it.
-    pub fn of_line(line: &'a Line) -> Self {
-        let saved_write = match line {
-            Line::SavedOnce(write) => Some(write.as_str()),
-            _ => None,
-        };
-        let entry = line.entry();
+            // Recorded runs.
+            RecordedLeader(..) => milestone(),
+            RecordedAppend(_, index) | RecordedRemoval(_, index) | RecordedCommit(_, index) => {
+                routine().names_index(*index)
+            }
+            RecordedVote(..) => routine(),
 
-        Self {
-            weight: weight_of_line(line),
-            is_outcome: line.is_outcome(),
-            is_setback: false,
-            is_only_for_story: matches!(line, Line::Reject(..)),
-            topic: line.topic(),
-            entry,
-            index: index_in_line(line),
-            request: None,
-            write: saved_write.or(entry.map(|(command, _)| command)),
-            saved_write,
+            // The event log.
+            Event(_) => routine(),
         }
     }
 
@@ -183,7 +253,7 @@ impl<'a> Properties<'a> {
 
     pub fn of_erasure(line: &Line) -> Self {
         Self {
-            index: index_in_line(line),
+            index: Properties::of_line(line).index,
             ..harm()
         }
     }
@@ -255,45 +325,5 @@ fn harm<'a>() -> Properties<'a> {
     Properties {
         weight: Weight::Harm,
         ..outcome()
-    }
-}
-
-const fn weight_of_line(line: &Line) -> Weight {
-    match line {
-        // It names no write.
-        Line::Removed(..) => Weight::Routine,
-        Line::StepsDown(..)
-        | Line::LosesMajority(_)
-        | Line::GetsValue(..)
-        | Line::GetsNoValue(..)
-        | Line::Reads(..)
-        | Line::ReadsNothing(..)
-        | Line::SavedOnce(_)
-        | Line::SessionExpired(_)
-        | Line::CannotStore(..)
-        | Line::CannotRead(..)
-        | Line::IsDown(..)
-        | Line::NamesLeader(..)
-        | Line::KnowsNoLeader(..)
-        | Line::HandsOver(..)
-        | Line::RecordedLeader(..) => Weight::Milestone,
-        _ if line.is_outcome() => Weight::Milestone,
-        _ => Weight::Routine,
-    }
-}
-
-const fn index_in_line(line: &Line) -> Option<LogIndex> {
-    match line {
-        Line::RecordedAppend(_, index)
-        | Line::RecordedRemoval(_, index)
-        | Line::RecordedCommit(_, index)
-        | Line::ErasedCommitted(_, index)
-        | Line::ErasedDeclared(_, index)
-        | Line::Store(_, _, index)
-        | Line::Reject(_, _, index)
-        | Line::Learn(_, _, index)
-        | Line::Commits(_, index)
-        | Line::WaitsForOwnTerm(_, index) => Some(*index),
-        _ => None,
     }
 }

@@ -6,7 +6,7 @@ use flotilla_text::i18n::catalogue;
 use super::{FateQuestion, NamedWrite, Sentence};
 use crate::explain::facts::{FateChange, Holdup};
 use crate::explain::observed::Observers;
-use crate::explain::wording::{AddedLine, Damage, Line, Several, TheClient};
+use crate::explain::wording::{Damage, Line, Several, TheClient};
 use crate::sim::{EventId, Happening, LossCause, World};
 
 catalogue! {
@@ -84,7 +84,6 @@ impl WhyQuestion {
         match sentence {
             _ if world.coverage().is_some() => None,
             Sentence::Line(line) | Sentence::Erasure(_, line) => Self::about_line(line, run),
-            Sentence::Added(line) => Self::about_added(line, run),
             Sentence::Rest(rest) => rest.question(world),
             Sentence::Violation(_, damage) => Some(match *damage {
                 Damage::Found(_) | Damage::Endangered(..) | Damage::StoredLate(..) => {
@@ -117,16 +116,38 @@ impl WhyQuestion {
                 Self::CannotWin(server)
             }
             CampaignInTurn(_) => Self::CannotWin(last_actor(world)?),
-            Defeated(candidate, voters, _) | RefuseVotes(voters, _, candidate) => {
+            Defeated(candidate, voters, _) => {
                 Self::Refusal(actor_among(voters.0, world)?, candidate)
-            }
-            GrantVotes(voters, _, candidate) => {
-                Self::Vote(actor_among(voters.0, world)?, candidate)
             }
             Leads(server, .., term) | LeadsJoint(server, _, term) | LeadsToo(server, .., term) => {
                 Self::Win(server, term)
             }
             StepsDown(server, _) | LosesMajority(server) => Self::StepDown(server),
+            WinsPreVote(server, _) | TakesOverLate(server, ..) | CampaignsBehind(server, ..) => {
+                Self::Election(server)
+            }
+            DisksDelayVotes(server, _)
+            | OwnDiskDelaysVotes(server, _)
+            | LinksDelayVotes(server, _) => Self::LateElection(server),
+            Unsettled(_) => Self::ElectionLoop,
+            AsksInVain(server, _) => Self::CannotWin(server),
+            Votes(voters, candidate, _) => Self::Vote(actor_among(voters.0, world)?, candidate),
+            RefusesTerm(voters, candidate, _)
+            | LosesPreVote(candidate, voters, ..)
+            | LosesForWrite(candidate, _, voters, _)
+            | LosesForLog(candidate, _, voters)
+            | Loses(candidate, _, voters)
+            | LosesToLeader(candidate, _, voters)
+            | RefusesSecondVote(voters, candidate, _)
+            | RefusesRival(voters, candidate)
+            | RefusesLog(voters, candidate)
+            | RefusesVote(voters, candidate) => {
+                Self::Refusal(actor_among(voters.0, world)?, candidate)
+            }
+            SplitVote(term, candidates) => Self::SplitVote(term, candidates.0),
+            NobodyCanWin(_) => Self::NoLeader,
+            StepsDownPlain(server) | Retires(server) => Self::StepDown(server),
+            TransferFails(leader, successor) => Self::FailedTransfer(leader, successor),
 
             Appends(leader, _) => Self::Append(leader),
             Store(servers, ..) => Self::Store(actor_among(servers.0, world)?),
@@ -160,72 +181,6 @@ impl WhyQuestion {
             CaughtUp(server, _) => Self::Behind(server),
             GetsSnapshot(server, _) => Self::Snapshot(server),
             Snapshot(server) => Self::Compaction(server),
-
-            Reads(.., server)
-            | ReadsNothing(.., server)
-            | GetsValue(.., server)
-            | GetsNoValue(_, server) => Self::Read(server, operation(world)?),
-            NoAnswer(server, _)
-            | CrashedMeanwhile(server, _)
-            | Refuses(server, _)
-            | WaitsAtPaused(_, server)
-            | IsDown(server, _)
-            | NamesLeader(server, ..)
-            | KnowsNoLeader(server, _)
-            | HandsOver(server, ..) => Self::Unserved(server, operation(world)?),
-            OutcomeUnknown(..) | GetsNoReply(_) => {
-                let record = world.operation(operation(world)?)?;
-                Self::Unserved(record.asked_of.or(record.direct)?, record.number)
-            }
-            SavedOnce(_) | SessionExpired(_) => Self::Retry(operation(world)?),
-
-            Members(_) | MembersJoint(_) | Learners(..) => Self::Members(world.leader()?),
-            GivesUp(leader, _) => Self::ChangeWaits(leader),
-
-            CrashedBeforeSending(server, _) => Self::Unsent(server),
-            CrashedTooMany(..) | CrashedLast(_) | TooFewWork(..) => Self::NoMajority,
-            Restarted(server) => random_fault(world).unwrap_or(Self::Restart(server)),
-            LeaderCrashed(_) | Crashed(..) | EnoughWork(..) | CrashedPlain(_) | Paused(_)
-            | Resumed(_) | Isolated(_) | Partitioned(_) | Healed => random_fault(world)?,
-
-            // These only repeat an action.
-            Writes(..) | StartsRead(..) | Asks(..) | RequestsWrite(_) | RequestsRead(_)
-            | Requests(_) | Retries(..) | DiskHangs(_) | DiskGoesOn(_) | Cut(_) | Mended(_)
-            | Chaos | ChaosEnds | DroppedAppend(..) | DroppedHeartbeat(..) | DroppedReply(..)
-            | DroppedVote(..) | Event(_) => return None,
-            RecordedVote(..) | RecordedLeader(..) | RecordedAppend(..) | RecordedRemoval(..)
-            | RecordedCommit(..) => return None,
-        })
-    }
-
-    fn about_added(line: &AddedLine, run: Observers<'_>) -> Option<Self> {
-        use AddedLine::*;
-        let world = run.world;
-        Some(match *line {
-            WinsPreVote(server, _) | TakesOverLate(server, ..) | CampaignsBehind(server, ..) => {
-                Self::Election(server)
-            }
-            DisksDelayVotes(server, _)
-            | OwnDiskDelaysVotes(server, _)
-            | LinksDelayVotes(server, _) => Self::LateElection(server),
-            Unsettled(_) => Self::ElectionLoop,
-            AsksInVain(server, _) => Self::CannotWin(server),
-            Votes(voters, candidate, _) => Self::Vote(actor_among(voters.0, world)?, candidate),
-            RefusesTerm(voters, candidate, _)
-            | LosesPreVote(candidate, voters, ..)
-            | LosesForWrite(candidate, _, voters, _)
-            | LosesForLog(candidate, _, voters)
-            | Loses(candidate, _, voters)
-            | LosesToLeader(candidate, _, voters)
-            | RefusesSecondVote(voters, candidate, _)
-            | RefusesRival(voters, candidate)
-            | RefusesLog(voters, candidate)
-            | Refuses(voters, candidate) => Self::Refusal(actor_among(voters.0, world)?, candidate),
-            SplitVote(term, candidates) => Self::SplitVote(term, candidates.0),
-            NobodyCanWin(_) => Self::NoLeader,
-            StepsDown(server) | Retires(server) => Self::StepDown(server),
-            TransferFails(leader, successor) => Self::FailedTransfer(leader, successor),
-
             Deaf(leader)
             | LacksDisksAndReplies(leader, ..)
             | HoldsBack(leader, _)
@@ -248,13 +203,30 @@ impl WhyQuestion {
             CatchUpTogether(servers, _) => Self::Behind(actor_among(servers.0, world)?),
             SnapshotTogether(servers) => Self::Compaction(actor_among(servers.0, world)?),
 
+            Reads(.., server)
+            | ReadsNothing(.., server)
+            | GetsValue(.., server)
+            | GetsNoValue(_, server) => Self::Read(server, operation(world)?),
+            NoAnswer(server, _)
+            | CrashedMeanwhile(server, _)
+            | Refuses(server, _)
+            | WaitsAtPaused(_, server)
+            | IsDown(server, _)
+            | NamesLeader(server, ..)
+            | KnowsNoLeader(server, _)
+            | HandsOver(server, ..) => Self::Unserved(server, operation(world)?),
+            OutcomeUnknown(..) | GetsNoReply(_) => {
+                let record = world.operation(operation(world)?)?;
+                Self::Unserved(record.asked_of.or(record.direct)?, record.number)
+            }
+            SavedOnce(_) | SessionExpired(_) => Self::Retry(operation(world)?),
             Overtaken(ref read, ..) => Self::about_line(&read.0, run)?,
             CannotAsk(server, _) => Self::Unserved(server, operation(world)?),
             Fails(_, request) => Self::Unserved(world.operation(request)?.direct?, request),
-            GetsNoReply(client, _, request) if client.0.0.is_some() => {
+            EndsWithoutReply(client, _, request) if client.0.0.is_some() => {
                 Self::Search(client.0, request)
             }
-            GetsNoReply(.., request) => {
+            EndsWithoutReply(.., request) => {
                 let record = world.operation(request)?;
                 Self::Unserved(record.asked_of.or(record.direct)?, request)
             }
@@ -284,6 +256,8 @@ impl WhyQuestion {
                 Self::Unserved(server, request)
             }
 
+            Members(_) | MembersJoint(_) | Learners(..) => Self::Members(world.leader()?),
+            GivesUp(leader, _) => Self::ChangeWaits(leader),
             ChangesDropped(leader, ..) => Self::ChangeDropped(leader),
             ChangeSuperseded(leader, term, index, servers) => {
                 Self::ChangeSuperseded(leader, index, term, servers.0)
@@ -293,12 +267,24 @@ impl WhyQuestion {
                 Self::ChangeWaits(leader)
             }
 
+            CrashedBeforeSending(server, _) => Self::Unsent(server),
+            CrashedTooMany(..) | CrashedLast(_) | TooFewWork(..) => Self::NoMajority,
+            Restarted(server) => random_fault(world).unwrap_or(Self::Restart(server)),
+            LeaderCrashed(_) | Crashed(..) | EnoughWork(..) | CrashedPlain(_) | Paused(_)
+            | Resumed(_) | Isolated(_) | Partitioned(_) | Healed => random_fault(world)?,
             CrashedUnsent(server, ..) => Self::Unsent(server),
             CrashedUnwritten(server, _) => Self::LostInCrash(server),
             RestartsEmpty(server) => Self::Empty(server),
             Rebuilds(ref recovery) => Self::Restart(recovery.0.servers.0.iter().next()?),
             CrashLeavesVoters(..) | RestartTogether(_) => random_fault(world)?,
 
+            // These only repeat an action.
+            Writes(..) | StartsRead(..) | Asks(..) | RequestsWrite(_) | RequestsRead(_)
+            | Requests(_) | Retries(..) | DiskHangs(_) | DiskGoesOn(_) | Cut(_) | Mended(_)
+            | Chaos | ChaosEnds | DroppedAppend(..) | DroppedHeartbeat(..) | DroppedReply(..)
+            | DroppedVote(..) | Event(_) => return None,
+            RecordedVote(..) | RecordedLeader(..) | RecordedAppend(..) | RecordedRemoval(..)
+            | RecordedCommit(..) => return None,
             // These repeat an action, or continue the sentence before them.
             Wiped(_)
             | TimeoutChosen(..)
@@ -320,7 +306,7 @@ impl WhyQuestion {
                 return None;
             }
             // Only the stories of changed rules tell these, beside a twin run that shows the reason.
-            Campaigns(..)
+            StartsElection(..)
             | HasNoVote(..)
             | CountsOtherTerm(..)
             | CountsAgain(..)
@@ -337,7 +323,7 @@ impl WhyQuestion {
             | SkipsRetry(..)
             | SkipsExpired(..)
             | WillLoseReply(_)
-            | Retries(..)
+            | ClientRetries(..)
             | ServesRead(..)
             | Confirmed(..) => return None,
         })

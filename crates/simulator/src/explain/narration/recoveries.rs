@@ -7,7 +7,7 @@ use super::selection::is_taught;
 use super::short_form;
 use crate::explain::facts::{EntryStanding, has_fates, recent_indices, recent_operations};
 use crate::explain::observed::{Observers, rules_of};
-use crate::explain::wording::{AddedLine, InWords, Recovery, StoreSource};
+use crate::explain::wording::{InWords, Line, Recovery, StoreSource};
 use crate::sim::Server;
 use crate::sim::kv::Operation;
 
@@ -22,7 +22,7 @@ impl Recoveries {
             .extend(server.map(|server| (id, server.snapshot_index())));
     }
 
-    pub(super) fn of_event(&mut self, run: Observers<'_>) -> Option<AddedLine> {
+    pub(super) fn of_event(&mut self, run: Observers<'_>) -> Option<Line> {
         let world = run.world;
         let mut told = None;
         self.0.retain(|&(id, snapshot)| {
@@ -42,7 +42,7 @@ impl Recoveries {
             }
             !is_current
         });
-        told.map(|recovery| AddedLine::Rebuilds(InWords(recovery)))
+        told.map(|recovery| Line::Rebuilds(InWords(recovery)))
     }
 }
 

@@ -5,7 +5,7 @@ use flotilla_raft::{LogIndex, NodeId, Rule};
 use super::{Sentence, deeds, write_at};
 use crate::explain::facts::overtaken_entry;
 use crate::explain::observed::Observers;
-use crate::explain::wording::AddedLine;
+use crate::explain::wording::Line;
 use crate::sim::{Happening, MessageHead, MessageSummary, Server, World};
 
 /// The repairs whose first rejections were told.
@@ -44,7 +44,7 @@ impl Repairs {
                     let index = follower.log().last_index().next();
                     let is_watched = run.world.open_requests().next().is_some() && !run.is_lesson;
                     return (is_watched && run.witness.commit(index).is_none())
-                        .then(|| AddedLine::RejectsEarly(id, index).into());
+                        .then(|| Line::RejectsEarly(id, index).into());
                 }
 
                 self.0.push(OpenRepair {
@@ -60,8 +60,8 @@ impl Repairs {
             }
             (Rule::AppendEntries { last, .. }, Some(place)) if last >= self.0[place].goal => {
                 let line = match self.0.remove(place).overwritten {
-                    Some(first) => AddedLine::RepairedByOverwriting(id.into(), first, last),
-                    None => AddedLine::Repaired(id.into(), last),
+                    Some(first) => Line::RepairedByOverwriting(id.into(), first, last),
+                    None => Line::Repaired(id.into(), last),
                 };
                 let logs_match = run.is_correct_and_safe();
                 logs_match.then(|| line.into())
@@ -113,7 +113,7 @@ fn rejected_write(follower: &Server, world: &World) -> Option<Sentence> {
         return None;
     }
     Some(
-        AddedLine::RejectsWrite(
+        Line::RejectsWrite(
             follower.id().into(),
             write_at(leader, index.next())?,
             write_at(leader, index)?,

@@ -4,7 +4,7 @@ use flotilla_raft::NodeSet;
 
 use super::{Sentence, names};
 use crate::explain::facts::reach;
-use crate::explain::wording::{AddedLine, Line};
+use crate::explain::wording::Line;
 use crate::sim::{Happening, Server, World};
 
 /// Lines that would repeat. Each is shown once, until a server or a link fails or recovers.
@@ -28,33 +28,9 @@ impl AlreadyShown {
     /// Returns the sentence to show, or `None` for a repetition.
     pub(super) fn filter(&mut self, sentence: Sentence, world: &World) -> Option<Sentence> {
         match sentence {
-            Sentence::Line(line) => return self.filter_line(line, world).map(Sentence::Line),
-            Sentence::Added(AddedLine::AsksInVain(node, _)) => {
-                return self.in_vain.insert(node).then_some(sentence);
-            }
-            Sentence::Added(AddedLine::LacksDisksAndReplies(leader, ..)) => {
-                self.loss = true;
-                self.stuck.insert(leader);
-            }
-            Sentence::Added(AddedLine::DeletesSpare(..)) => self.removed_write = true,
-            Sentence::Added(AddedLine::Deaf(leader)) => {
-                self.stuck.insert(leader);
-                self.stranded.insert(leader);
-            }
-            Sentence::Added(AddedLine::StillWaits(_, leader) | AddedLine::HoldsBack(leader, _)) => {
-                _ = self.stuck.insert(leader)
-            }
-            Sentence::Added(
-                AddedLine::ChangeStuck(leader, ..)
-                | AddedLine::ChangeAwaits(_, leader)
-                | AddedLine::ChangeAwaitsReply(_, leader),
-            ) => _ = self.stranded.insert(leader),
-            Sentence::Added(_)
-            | Sentence::Violation(..)
-            | Sentence::Erasure(..)
-            | Sentence::Rest(_) => {}
+            Sentence::Line(line) => self.filter_line(line, world).map(Sentence::Line),
+            Sentence::Violation(..) | Sentence::Erasure(..) | Sentence::Rest(_) => Some(sentence),
         }
-        Some(sentence)
     }
 
     fn filter_line(&mut self, line: Line, world: &World) -> Option<Line> {
@@ -64,9 +40,25 @@ impl AlreadyShown {
             }
             Line::CannotCommit(node, ..)
             | Line::CannotStore(node, _)
-            | Line::CannotRead(node, ..) => {
+            | Line::CannotRead(node, ..)
+            | Line::LacksDisksAndReplies(node, ..) => {
                 self.loss = true;
                 self.stuck.insert(node);
+                true
+            }
+            Line::StillWaits(_, leader) | Line::HoldsBack(leader, _) => {
+                self.stuck.insert(leader);
+                true
+            }
+            Line::Deaf(leader) => {
+                self.stuck.insert(leader);
+                self.stranded.insert(leader);
+                true
+            }
+            Line::ChangeStuck(leader, ..)
+            | Line::ChangeAwaits(_, leader)
+            | Line::ChangeAwaitsReply(_, leader) => {
+                self.stranded.insert(leader);
                 true
             }
             // The outcome of a request is still to be told after these.
@@ -74,6 +66,7 @@ impl AlreadyShown {
                 self.stuck = NodeSet::EMPTY;
                 true
             }
+            Line::AsksInVain(node, _) => self.in_vain.insert(node),
             Line::CampaignsOutside(node) => self.outside.insert(node),
             Line::CampaignsInVain(node, ..) | Line::CampaignsInVainJoint(node, _) => {
                 // A new configuration may have given one of the others a majority.
@@ -92,7 +85,8 @@ impl AlreadyShown {
             Line::RemovedWrite(..)
             | Line::RemovedAndSentAgain(..)
             | Line::Overwrites(..)
-            | Line::StepsDownAndOverwrites(..) => {
+            | Line::StepsDownAndOverwrites(..)
+            | Line::DeletesSpare(..) => {
                 self.removed_write = true;
                 true
             }

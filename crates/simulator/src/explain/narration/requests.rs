@@ -13,7 +13,7 @@ use crate::explain::facts::{
 };
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
-use crate::explain::wording::{AddedLine, InWords, Line, Several, TheClient, on_one_line};
+use crate::explain::wording::{InWords, Line, Several, TheClient, on_one_line};
 use crate::sim::kv::Operation;
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, OperationRecord, OperationStep, Outcome,
@@ -96,14 +96,10 @@ fn of_step(record: &OperationRecord, step: OperationStep, world: &World) -> Opti
 }
 
 /// `None` unless the client knows that this server has left its write without a result.
-pub(super) fn abandoned(
-    record: &OperationRecord,
-    server: NodeId,
-    world: &World,
-) -> Option<AddedLine> {
+pub(super) fn abandoned(record: &OperationRecord, server: NodeId, world: &World) -> Option<Line> {
     let line = match MissingResult::of(record, world)? {
-        MissingResult::ServerCrashed => AddedLine::Abandoned,
-        MissingResult::ReplyWithoutResult => AddedLine::RepliesWithoutResult,
+        MissingResult::ServerCrashed => Line::Abandoned,
+        MissingResult::ReplyWithoutResult => Line::RepliesWithoutResult,
         MissingResult::Awaited | MissingResult::NoReply | MissingResult::GivenUp => return None,
     };
     let client = TheClient::of(record.number, world);
@@ -126,7 +122,7 @@ fn not_leader(
     match leader {
         Some(leader) => Line::NamesLeader(node, label(record), leader).into(),
         None if is_for_followers => {
-            AddedLine::CannotAsk(node, shortened(&on_one_line(record.operation.key()))).into()
+            Line::CannotAsk(node, shortened(&on_one_line(record.operation.key()))).into()
         }
         None => Line::KnowsNoLeader(node, label(record)).into(),
     }
@@ -145,7 +141,7 @@ pub(super) fn with_overlap(sentence: Sentence, run: Observers<'_>) -> Sentence {
         && let Some(write) = overlapping_write(read, run)
         && write.outcome != Outcome::Pending
     {
-        return AddedLine::Overtaken(
+        return Line::Overtaken(
             InWords(Box::new(line.clone())),
             short_form(&write.operation),
             read.number,
@@ -182,9 +178,9 @@ pub(super) fn late_at(leader: &Server, run: Observers<'_>) -> Option<Sentence> {
         leader.request_wait(|request| World::operation_of(request) == number)
         && holds_back(leader, index, world)
     {
-        return Some(AddedLine::HoldsBack(leader.id(), short_form(&record.operation)).into());
+        return Some(Line::HoldsBack(leader.id(), short_form(&record.operation)).into());
     }
-    Some(AddedLine::StillWaits(label(record), leader.id()).into())
+    Some(Line::StillWaits(label(record), leader.id()).into())
 }
 
 /// Says why a leader cannot serve the newest request that waits there. `None` if it can.
@@ -207,7 +203,7 @@ pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<Sentence> {
 
     let newest = &stuck.last()?.operation;
     if is_deaf(leader, world) {
-        return Some(AddedLine::Deaf(id).into());
+        return Some(Line::Deaf(id).into());
     }
 
     let reach = Count::new(in_reach(world, id), configuration);
@@ -225,13 +221,8 @@ pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<Sentence> {
     let with_disks = reach.with_nodes(configuration.electorate().difference(hung));
     Some(
         if reach.is_quorum() && with_disks.is_quorum() && !hung.is_empty() {
-            AddedLine::LacksDisksAndReplies(
-                id,
-                writes(&stuck),
-                Several(hung),
-                Several(reach.others()),
-            )
-            .into()
+            Line::LacksDisksAndReplies(id, writes(&stuck), Several(hung), Several(reach.others()))
+                .into()
         } else if reach.is_quorum() {
             Line::CannotStore(id, writes(&stuck)).into()
         } else {
@@ -337,7 +328,7 @@ pub(super) fn inherited(named: Option<&str>, run: Observers<'_>) -> Option<Sente
     }
     records.sort_by_key(|record| record.number);
 
-    (!records.is_empty()).then(|| AddedLine::CommitsInherited(leader, writes(&records)).into())
+    (!records.is_empty()).then(|| Line::CommitsInherited(leader, writes(&records)).into())
 }
 
 /// Names the open writes that a former leader has just deleted, from the index `first` on.

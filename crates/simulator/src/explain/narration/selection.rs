@@ -6,7 +6,7 @@ use super::repetitions::{AlreadyShown, changes_connectivity};
 use super::{Sentence, entries, happenings, members, requests, servers};
 use crate::explain::facts::{hears_majority_within, holds_back, is_deaf};
 use crate::explain::observed::{Observers, Witness};
-use crate::explain::wording::{AddedLine, EntryFate, Line};
+use crate::explain::wording::{EntryFate, Line};
 use crate::sim::{Happening, LegEnd, World};
 
 /// A sentence about a standstill waits until no other has come for this long, so that it interrupts no election.
@@ -102,25 +102,23 @@ impl HeadlineSelector {
         run: Observers<'_>,
     ) -> bool {
         match *sentence {
-            Sentence::Added(AddedLine::Saved(.., request)) => {
+            Sentence::Line(Line::Saved(.., request)) => {
                 let mut entries = run.witness.entries_of(request).flatten();
                 entries
                     .next()
                     .is_some_and(|entry| entry.index <= self.told_commit)
             }
             // The headline is about the next change, which begins at once.
-            Sentence::Added(AddedLine::ChangeCommitted(..)) => {
+            Sentence::Line(Line::ChangeCommitted(..)) => {
                 run.world.happenings().iter().any(|happening| {
                     matches!(happening, Happening::Rule(_, Rule::UseConfiguration { .. }))
                 })
             }
-            Sentence::Added(
-                AddedLine::Abandoned(..)
-                | AddedLine::RepliesWithoutResult(..)
-                | AddedLine::Fails(..),
+            Sentence::Line(
+                Line::Abandoned(..) | Line::RepliesWithoutResult(..) | Line::Fails(..),
             ) => true,
             // The headline must not go on announcing a read that has ended.
-            Sentence::Added(AddedLine::GetsNoReply(..)) => !matches!(
+            Sentence::Line(Line::EndsWithoutReply(..)) => !matches!(
                 headline,
                 Sentence::Line(Line::StartsRead(..) | Line::RequestsRead(_))
             ),
@@ -215,9 +213,9 @@ impl HeadlineSelector {
         if self.shown.stranded.contains(id) {
             None
         } else if is_deaf(leader, world) {
-            Some(AddedLine::Deaf(id).into())
+            Some(Line::Deaf(id).into())
         } else {
-            members::stuck_at(leader, run).map(Sentence::Added)
+            members::stuck_at(leader, run).map(Sentence::Line)
         }
     }
 
@@ -277,22 +275,22 @@ impl HeadlineSelector {
                     Line::CommittedWith(entry, leader, own)
                         if entries::index_of_commit(happening, run)? <= self.committed_earlier =>
                     {
-                        AddedLine::LearnsCommit(entry, leader, own).into()
+                        Line::LearnsCommit(entry, leader, own).into()
                     }
                     // A follower's copies would hide the line that has told the loss.
                     Line::Overwrites(..) if self.shown.removed_write => return None,
                     Line::Committed(entry, _, 1) | Line::CommittedWithEarlier(entry, _, 1) => {
-                        AddedLine::CommitsAlone(entry).into()
+                        Line::CommitsAlone(entry).into()
                     }
                     Line::Appends(id, write)
                         if world.server(id).is_some_and(|leader| {
                             holds_back(leader, leader.log().last_index(), world)
                         }) =>
                     {
-                        AddedLine::HoldsBack(id, write).into()
+                        Line::HoldsBack(id, write).into()
                     }
                     Line::Appends(id, write) if has_appended_retry(id, world) => {
-                        AddedLine::AppendsRetry(id, write).into()
+                        Line::AppendsRetry(id, write).into()
                     }
                     line => line.into(),
                 };
@@ -359,7 +357,7 @@ fn as_refill(sentence: Sentence, run: Observers<'_>) -> Sentence {
             .made_up
             .is_none_or(|at| run.world.now() <= at + run.world.config().raft.heartbeat)
     {
-        return AddedLine::Refilled(server, index).into();
+        return Line::Refilled(server, index).into();
     }
     sentence
 }

@@ -4,19 +4,18 @@
 use std::fmt;
 
 use flotilla_raft::NodeSet;
-use flotilla_text::i18n::{Lang, Translated, paragraph};
+use flotilla_text::i18n::{Lang, paragraph};
 
 use super::properties::Properties;
 use super::{BrokenAssumption, RestingHeadline};
-use crate::explain::wording::{AddedLine, Damage, EntryFate, Line, ServerGroup, Topic};
+use crate::explain::wording::{Damage, EntryFate, Line, ServerGroup, Topic};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sentence {
     Line(Line),
-    Added(AddedLine),
     /// The assumptions come first, so that a reader does not blame Raft.
     Violation(Vec<BrokenAssumption>, Damage),
-    /// The violation that [`Line`] can tell: a server overwrites a committed entry.
+    /// A server overwrites a committed entry.
     Erasure(Vec<BrokenAssumption>, Line),
     /// It describes the present, and no event. Only the page says it.
     Rest(RestingHeadline),
@@ -26,7 +25,6 @@ impl Sentence {
     pub fn say(&self, lang: Lang) -> String {
         match self {
             Self::Line(line) => line.say(lang),
-            Self::Added(line) => line.say(lang),
             Self::Violation(broken, damage) => after_assumptions(broken, damage.say(lang), lang),
             Self::Erasure(broken, line) => after_assumptions(broken, line.say(lang), lang),
             Self::Rest(rest) => rest.say(lang),
@@ -36,7 +34,7 @@ impl Sentence {
     pub const fn rest(&self) -> Option<&RestingHeadline> {
         match self {
             Self::Rest(rest) => Some(rest),
-            Self::Line(_) | Self::Added(_) | Self::Violation(..) | Self::Erasure(..) => None,
+            Self::Line(_) | Self::Violation(..) | Self::Erasure(..) => None,
         }
     }
 
@@ -49,19 +47,9 @@ impl Sentence {
         shorter.say(lang)
     }
 
-    /// The sentence for programs that know only the released type.
-    pub fn to_line(&self) -> Line {
-        match self.clone() {
-            Self::Line(line) | Self::Erasure(_, line) => line,
-            Self::Added(AddedLine::Overtaken(read, ..)) => *read.0,
-            other => Line::Event(Translated::new(move |lang| other.say(lang))),
-        }
-    }
-
     pub(super) fn properties(&self) -> Properties<'_> {
         match self {
             Self::Line(line) => Properties::of_line(line),
-            Self::Added(line) => Properties::of_added_line(line),
             Self::Violation(_, damage) => Properties::of_violation(damage),
             Self::Erasure(_, line) => Properties::of_erasure(line),
             Self::Rest(_) => Properties::of_rest(),
@@ -92,7 +80,7 @@ impl Sentence {
         match self {
             Self::Violation(..) | Self::Erasure(..) => true,
             Self::Rest(rest) => rest.is_violation(),
-            Self::Line(_) | Self::Added(_) => false,
+            Self::Line(_) => false,
         }
     }
 
@@ -112,7 +100,7 @@ impl Sentence {
     pub(super) fn includes(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Line(Line::StepsDownAndOverwrites(..)), Self::Line(Line::StepsDown(..)))
-            | (Self::Line(Line::SavedOnce(_)), Self::Added(AddedLine::Saved(..)))
+            | (Self::Line(Line::SavedOnce(_)), Self::Line(Line::Saved(..)))
             | (Self::Erasure(..), Self::Line(Line::Removed(..)))
             | (
                 Self::Line(
@@ -120,20 +108,20 @@ impl Sentence {
                     | Line::Removed(..)
                     | Line::RemovedWrite(..)
                     | Line::RemovedAndSentAgain(..)
-                    | Line::Overwrites(..),
-                )
-                | Self::Added(AddedLine::Refilled(..)),
-                Self::Added(AddedLine::Repaired(..)),
+                    | Line::Overwrites(..)
+                    | Line::Refilled(..),
+                ),
+                Self::Line(Line::Repaired(..)),
             )
             | (
                 Self::Line(
                     Line::Removed(..)
                     | Line::RemovedWrite(..)
                     | Line::RemovedAndSentAgain(..)
-                    | Line::Overwrites(..),
-                )
-                | Self::Added(AddedLine::DeletesSpare(..)),
-                Self::Added(AddedLine::RepairedByOverwriting(..)),
+                    | Line::Overwrites(..)
+                    | Line::DeletesSpare(..),
+                ),
+                Self::Line(Line::RepairedByOverwriting(..)),
             )
             | (
                 Self::Violation(_, Damage::StaleValue(..) | Damage::StaleNothing(..)),
@@ -154,7 +142,6 @@ impl Sentence {
         match (self, other) {
             (Self::Line(one), Self::Line(other))
             | (Self::Erasure(_, one), Self::Erasure(_, other)) => kind(one) == kind(other),
-            (Self::Added(one), Self::Added(other)) => kind(one) == kind(other),
             (Self::Violation(_, one), Self::Violation(_, other)) => kind(one) == kind(other),
             _ => false,
         }
@@ -179,11 +166,11 @@ impl Sentence {
     /// The sentence's own servers, and its plural with `servers` in their place.
     fn about(&self, servers: NodeSet) -> Option<(NodeSet, Self)> {
         let mut plural = match *self {
-            Self::Line(Line::Restarted(server)) => AddedLine::RestartTogether(server.into()).into(),
+            Self::Line(Line::Restarted(server)) => Line::RestartTogether(server.into()).into(),
             Self::Line(Line::CaughtUp(server, index)) => {
-                AddedLine::CatchUpTogether(server.into(), index).into()
+                Line::CatchUpTogether(server.into(), index).into()
             }
-            Self::Line(Line::Snapshot(server)) => AddedLine::SnapshotTogether(server.into()).into(),
+            Self::Line(Line::Snapshot(server)) => Line::SnapshotTogether(server.into()).into(),
             _ => self.clone(),
         };
 
@@ -196,30 +183,30 @@ impl Sentence {
                 *count = servers.len();
                 own
             }
-            Self::Added(
-                AddedLine::FollowersLearn(own, ..)
-                | AddedLine::RestartTogether(own)
-                | AddedLine::RejectsWrite(own, ..)
-                | AddedLine::Repaired(own, _)
-                | AddedLine::RepairedByOverwriting(own, ..)
-                | AddedLine::DeletesSpare(own, ..)
-                | AddedLine::CatchUpTogether(own, _)
-                | AddedLine::Votes(own, ..)
-                | AddedLine::RefusesTerm(own, ..)
-                | AddedLine::RefusesSecondVote(own, ..)
-                | AddedLine::RefusesRival(own, _)
-                | AddedLine::RefusesLog(own, _)
-                | AddedLine::Refuses(own, _)
-                | AddedLine::HasLog(own, _)
-                | AddedLine::HasEmptyLog(own)
-                | AddedLine::Deletes(own, _)
-                | AddedLine::RejectsTerm(own, _)
-                | AddedLine::RejectsConflict(own, ..)
-                | AddedLine::SnapshotTogether(own)
-                | AddedLine::Believes(own, _)
-                | AddedLine::Applies(own, ..),
+            Self::Line(
+                Line::FollowersLearn(own, ..)
+                | Line::RestartTogether(own)
+                | Line::RejectsWrite(own, ..)
+                | Line::Repaired(own, _)
+                | Line::RepairedByOverwriting(own, ..)
+                | Line::DeletesSpare(own, ..)
+                | Line::CatchUpTogether(own, _)
+                | Line::Votes(own, ..)
+                | Line::RefusesTerm(own, ..)
+                | Line::RefusesSecondVote(own, ..)
+                | Line::RefusesRival(own, _)
+                | Line::RefusesLog(own, _)
+                | Line::RefusesVote(own, _)
+                | Line::HasLog(own, _)
+                | Line::HasEmptyLog(own)
+                | Line::Deletes(own, _)
+                | Line::RejectsTerm(own, _)
+                | Line::RejectsConflict(own, ..)
+                | Line::SnapshotTogether(own)
+                | Line::Believes(own, _)
+                | Line::Applies(own, ..),
             ) => &mut own.0,
-            Self::Added(AddedLine::Rebuilds(recovery)) => &mut recovery.0.servers.0,
+            Self::Line(Line::Rebuilds(recovery)) => &mut recovery.0.servers.0,
             _ => return None,
         };
         let own = std::mem::replace(place, servers);
@@ -241,11 +228,5 @@ impl fmt::Display for Sentence {
 impl From<Line> for Sentence {
     fn from(line: Line) -> Self {
         Self::Line(line)
-    }
-}
-
-impl From<AddedLine> for Sentence {
-    fn from(line: AddedLine) -> Self {
-        Self::Added(line)
     }
 }

@@ -1,7 +1,7 @@
 //! The lines about elections and crashes.
 
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Role, Rule, Term};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::{Sentence, lacked_write, members, pre_vote, translated};
 use crate::explain::facts::{
@@ -10,7 +10,7 @@ use crate::explain::facts::{
 };
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{Count, Observers, Witness, rules_of};
-use crate::explain::wording::{AddedLine, Line, ServerGroup, Several};
+use crate::explain::wording::{Line, ServerGroup, Several};
 use crate::sim::{EventKind, Happening, LossCause, MessageHead, MessageSummary, Server, World};
 
 pub(super) fn of_rule(
@@ -24,11 +24,11 @@ pub(super) fn of_rule(
 
     let line = match *rule {
         Rule::TakeOver { from } if is_transfer_over(from, server, world, witness) => {
-            return Some(AddedLine::TakesOverLate(node, from, own_term()).into());
+            return Some(Line::TakesOverLate(node, from, own_term()).into());
         }
         Rule::TakeOver { from } => Line::TakesOver(node, from),
         Rule::AbortTransfer { to } if world.leader() == Some(node) => {
-            return Some(AddedLine::TransferFails(node, to).into());
+            return Some(Line::TransferFails(node, to).into());
         }
         Rule::StartElection { .. } if takes_over(node, world) => return None,
         // The only voter asks nobody.
@@ -39,7 +39,7 @@ pub(super) fn of_rule(
             Line::CampaignsOutside(node)
         }
         Rule::StartPreVote { .. } => match MissingVotesCause::of(server, true, world) {
-            Some(_) => return Some(AddedLine::AsksInVain(node, own_term()).into()),
+            Some(_) => return Some(Line::AsksInVain(node, own_term()).into()),
             None => Line::AsksFirst(node),
         },
         Rule::StartElection { term } => return Some(starts_election(server, term, world, witness)),
@@ -123,13 +123,13 @@ fn starts_election(server: &Server, term: Term, world: &World, witness: &Witness
             }
         }
         Some(MissingVotesCause::Log(ahead)) => {
-            AddedLine::CampaignsBehind(id, term, Several(ahead)).into()
+            Line::CampaignsBehind(id, term, Several(ahead)).into()
         }
-        Some(MissingVotesCause::OwnDisk) => AddedLine::OwnDiskDelaysVotes(id, term).into(),
-        Some(MissingVotesCause::Disks) => AddedLine::DisksDelayVotes(id, term).into(),
-        Some(MissingVotesCause::Latency) => AddedLine::LinksDelayVotes(id, term).into(),
+        Some(MissingVotesCause::OwnDisk) => Line::OwnDiskDelaysVotes(id, term).into(),
+        Some(MissingVotesCause::Disks) => Line::DisksDelayVotes(id, term).into(),
+        Some(MissingVotesCause::Latency) => Line::LinksDelayVotes(id, term).into(),
         None if rules_of(id, world).any(|rule| matches!(rule, Rule::CountPreVote { .. })) => {
-            AddedLine::WinsPreVote(id, term).into()
+            Line::WinsPreVote(id, term).into()
         }
         None => campaigns(server, term, world, witness).into(),
     }
@@ -151,7 +151,7 @@ fn defeated(server: &Server, world: &World, witness: &Witness) -> Option<Sentenc
         return None;
     }
     if let Leaders::NobodyCan(NoWinnerCause::Outdated { connected, .. }) = Leaders::of(world) {
-        return Some(AddedLine::NobodyCanWin(Several(connected)).into());
+        return Some(Line::NobodyCanWin(Several(connected)).into());
     }
 
     // Voters out of reach may come back, so only a majority of refusals makes the defeat certain.
@@ -166,11 +166,11 @@ fn defeated(server: &Server, world: &World, witness: &Witness) -> Option<Sentenc
             return Some(Line::Defeated(candidate, ServerGroup(voters), voters.len()).into());
         }
         RefusalGround::Log => match lacked_write(server, log_end(server), first_voter) {
-            Some(write) => AddedLine::LosesForWrite(candidate, term, Several(voters), write),
-            None => AddedLine::LosesForLog(candidate, term, Several(voters)),
+            Some(write) => Line::LosesForWrite(candidate, term, Several(voters), write),
+            None => Line::LosesForLog(candidate, term, Several(voters)),
         },
-        RefusalGround::LiveLeader => AddedLine::LosesToLeader(candidate, term, Several(voters)),
-        RefusalGround::Other => AddedLine::Loses(candidate, term, Several(voters)),
+        RefusalGround::LiveLeader => Line::LosesToLeader(candidate, term, Several(voters)),
+        RefusalGround::Other => Line::Loses(candidate, term, Several(voters)),
     };
     Some(line.into())
 }
@@ -190,7 +190,7 @@ pub(super) fn of_ignored_refusal(reply: MessageHead, run: Observers<'_>) -> Opti
         } if campaign_term == term.next() && !server.is_leader() => {
             let leader = server.node()?.leader()?;
             (run.world.leader() == Some(leader))
-                .then(|| AddedLine::HearsLeaderAgain(reply.to, leader).into())
+                .then(|| Line::HearsLeaderAgain(reply.to, leader).into())
         }
         _ => None,
     }
@@ -221,7 +221,9 @@ fn winning_votes(node: NodeId, term: Term, world: &World, witness: &Witness) -> 
 
     // By a wrong rule, a candidate wins with repeated votes, or at a timeout.
     match witness.election(node).filter(|won| won.term == term) {
-        Some(won) if counted.is_none() || !won.repeated.is_empty() => Some(won.votes),
+        Some(won) if counted.is_none() || !won.repeated.is_empty() => {
+            Some(won.votes.with_nodes(won.voters))
+        }
         _ => counted,
     }
 }
@@ -251,7 +253,7 @@ fn leads(server: &Server, term: Term, world: &World, witness: &Witness) -> Optio
 }
 
 /// Names the messages that a crash has just taken away.
-pub(super) fn unsent_messages(node: NodeId, world: &World) -> Option<AddedLine> {
+pub(super) fn unsent_messages(node: NodeId, world: &World) -> Option<Line> {
     let mut kinds = Vec::new();
     let mut receivers = NodeSet::EMPTY;
     for happening in world.happenings() {
@@ -263,8 +265,7 @@ pub(super) fn unsent_messages(node: NodeId, world: &World) -> Option<AddedLine> 
         }
     }
 
-    (!kinds.is_empty())
-        .then(|| AddedLine::CrashedUnsent(node, joined(kinds, " / "), Several(receivers)))
+    (!kinds.is_empty()).then(|| Line::CrashedUnsent(node, join(kinds, " / "), Several(receivers)))
 }
 
 /// `led` is `true` if the server had the latest term among the leaders.
@@ -292,7 +293,7 @@ pub(super) fn crashed(node: NodeId, led: bool, world: &World) -> Sentence {
     } else if !lacks_only_crashed(team, world) {
         Line::EnoughWork(node, translated(team)).into()
     } else if voters.len() < world.servers().len() {
-        AddedLine::CrashLeavesVoters(node, team.nodes().len(), Several(voters)).into()
+        Line::CrashLeavesVoters(node, team.nodes().len(), Several(voters)).into()
     } else {
         Line::Crashed(node, team.nodes().len(), voters.len()).into()
     }

@@ -8,7 +8,7 @@ use flotilla_raft::{NodeId, Span, Time};
 use flotilla_text::i18n::{Lang, catalogue};
 
 use super::{Sentence, Utterance, WhyQuestion};
-use crate::explain::wording::{AddedLine, ClientDeed, EntryFate, Line, Rounded};
+use crate::explain::wording::{ClientDeed, EntryFate, Line, Rounded};
 use crate::sim::{Happening, OperationStep, World};
 
 /// Beyond this number, new rows push out the oldest.
@@ -238,9 +238,7 @@ impl RunStory {
                     | Line::EnoughWork(server, _)
                     | Line::TooFewWork(server, ..),
                 )
-                | Sentence::Added(AddedLine::CrashLeavesVoters(server, ..)) => {
-                    Some((index, server))
-                }
+                | Sentence::Line(Line::CrashLeavesVoters(server, ..)) => Some((index, server)),
                 _ => None,
             });
         let Some((index, server)) = counted else {
@@ -298,7 +296,7 @@ impl RunStory {
 
             let is_commit = committed_write(sentence)
                 .is_some_and(|write| reply.properties().saved_write == Some(write));
-            let is_refusal = matches!(reply, Sentence::Added(AddedLine::Fails(..)))
+            let is_refusal = matches!(reply, Sentence::Line(Line::Fails(..)))
                 && matches!(row.question, Some(WhyQuestion::Unserved(_, refused)) if refused == request);
             if (is_commit || is_refusal) && row.sequel.is_none() {
                 found = Some(index);
@@ -329,10 +327,8 @@ impl RunStory {
         let names_write = matches!(
             sentence,
             Sentence::Line(Line::CannotCommit(..) | Line::CannotStore(..) | Line::HandsOver(..))
-                | Sentence::Added(
-                    AddedLine::StillWaits(..)
-                        | AddedLine::HoldsBack(..)
-                        | AddedLine::LacksDisksAndReplies(..)
+                | Sentence::Line(
+                    Line::StillWaits(..) | Line::HoldsBack(..) | Line::LacksDisksAndReplies(..)
                 )
         );
 
@@ -374,7 +370,7 @@ impl RunStory {
     /// A failure that repeats an earlier one takes the place of its timeouts, and so does one that names all candidates.
     fn fold_failure(&mut self, failure: &Sentence, at: Time) -> bool {
         let candidate = loser(failure);
-        let is_split = matches!(failure, Sentence::Added(AddedLine::SplitVote(..)));
+        let is_split = matches!(failure, Sentence::Line(Line::SplitVote(..)));
         let timeouts = self.trailing(|row| {
             let is_timeout = row
                 .stage()
@@ -413,7 +409,7 @@ impl RunStory {
         // A refused PreVote changes nothing, so it is told once for each leader.
         let is_harmless = matches!(
             failure,
-            Sentence::Added(AddedLine::LosesPreVote(..) | AddedLine::HearsLeaderAgain(..))
+            Sentence::Line(Line::LosesPreVote(..) | Line::HearsLeaderAgain(..))
         );
         let candidate = loser(failure);
 
@@ -524,10 +520,8 @@ const fn election_stage(sentence: &Sentence) -> Option<ElectionStage> {
             ElectionStage::Candidacy
         }
         Sentence::Line(Line::CampaignsToo(..) | Line::CampaignTogether(..)) => ElectionStage::Rival,
-        Sentence::Added(AddedLine::WinsPreVote(..)) => ElectionStage::AfterPreVote,
-        Sentence::Added(AddedLine::SplitVote(..) | AddedLine::NobodyCanWin(_)) => {
-            ElectionStage::Failure
-        }
+        Sentence::Line(Line::WinsPreVote(..)) => ElectionStage::AfterPreVote,
+        Sentence::Line(Line::SplitVote(..) | Line::NobodyCanWin(_)) => ElectionStage::Failure,
         _ if loser(sentence).is_some() || is_late_election(sentence) => ElectionStage::Failure,
         _ => return None,
     })
@@ -549,11 +543,11 @@ const fn is_late_election(sentence: &Sentence) -> bool {
 /// The candidate whose votes, by this sentence, cannot arrive in time.
 const fn late_candidate(sentence: &Sentence) -> Option<NodeId> {
     match *sentence {
-        Sentence::Added(
-            AddedLine::OwnDiskDelaysVotes(server, _)
-            | AddedLine::DisksDelayVotes(server, _)
-            | AddedLine::CampaignsBehind(server, ..)
-            | AddedLine::LinksDelayVotes(server, _),
+        Sentence::Line(
+            Line::OwnDiskDelaysVotes(server, _)
+            | Line::DisksDelayVotes(server, _)
+            | Line::CampaignsBehind(server, ..)
+            | Line::LinksDelayVotes(server, _),
         ) => Some(server),
         _ => None,
     }
@@ -563,14 +557,14 @@ const fn late_candidate(sentence: &Sentence) -> Option<NodeId> {
 const fn loser(sentence: &Sentence) -> Option<NodeId> {
     match *sentence {
         Sentence::Line(Line::Defeated(server, ..))
-        | Sentence::Added(
-            AddedLine::LosesPreVote(server, ..)
-            | AddedLine::LosesForWrite(server, ..)
-            | AddedLine::LosesForLog(server, ..)
-            | AddedLine::Loses(server, ..)
-            | AddedLine::LosesToLeader(server, ..)
-            | AddedLine::Outrun(server, ..)
-            | AddedLine::HearsLeaderAgain(server, _),
+        | Sentence::Line(
+            Line::LosesPreVote(server, ..)
+            | Line::LosesForWrite(server, ..)
+            | Line::LosesForLog(server, ..)
+            | Line::Loses(server, ..)
+            | Line::LosesToLeader(server, ..)
+            | Line::Outrun(server, ..)
+            | Line::HearsLeaderAgain(server, _),
         ) => Some(server),
         _ => None,
     }
@@ -579,6 +573,6 @@ const fn loser(sentence: &Sentence) -> Option<NodeId> {
 /// The command that a leader commits in this sentence.
 fn committed_write(sentence: &Sentence) -> Option<&str> {
     let (command, fate) = sentence.entry()?;
-    let is_followers = matches!(sentence, Sentence::Added(AddedLine::FollowersLearn(..)));
+    let is_followers = matches!(sentence, Sentence::Line(Line::FollowersLearn(..)));
     (fate == EntryFate::Committed && !is_followers).then_some(command)
 }

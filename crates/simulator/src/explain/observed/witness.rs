@@ -436,6 +436,7 @@ impl Witness {
             repeated: candidate.repeated,
             term: voter.current_term(),
             votes: Count::new(votes, *voter.configuration()),
+            voters: votes,
             at: world.now(),
         });
     }
@@ -752,15 +753,9 @@ impl Witness {
         let remembered = self.nodes.get(node.index())?;
         let mut election = remembered.election?;
         if remembered.voted_in == election.term {
-            let counted = election.votes;
-            election.votes = Count::new(remembered.voters.union(counted.nodes()), *counted.of());
+            election.voters = election.voters.union(remembered.voters);
         }
         Some(election)
-    }
-
-    /// The votes that a server has counted in that election. A leader stops counting when it wins.
-    pub fn counted_votes(&self, node: NodeId) -> Option<Count> {
-        Some(self.nodes.get(node.index())?.election?.votes)
     }
 
     /// The last change of the members that a server gave up since it was last elected.

@@ -8,8 +8,8 @@ use flotilla_raft::{
     VoteRefusal,
 };
 pub(crate) use leader::ElectionTimes;
-pub use leader::LeaderWhy;
 pub(super) use leader::leader_why;
+pub use leader::{ElectionWhy, LeaderWhy, Vacancy};
 pub use vote::VoteWhy;
 pub(super) use vote::vote_why;
 

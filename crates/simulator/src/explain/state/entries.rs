@@ -4,6 +4,7 @@ use flotilla_raft::{LogIndex, NextCommit, Node, NodeId, NodeSet, RuleChange, Ter
 
 use super::elections::leader_why;
 use super::{Lapse, LeaderWhy, Outlook};
+use crate::explain::facts::is_committed;
 use crate::explain::facts::marks::{committed_term, current_leader};
 use crate::explain::facts::{PresentFault, holders, running_leader, with_lookalikes};
 use crate::explain::observed::{Commit, Count, Removal, Witness, dry_run};
@@ -105,6 +106,12 @@ pub enum EntryStatus {
     },
     /// The entry is not committed.
     Waits { term: Term, what: Uncommitted },
+    /// The entry can no longer be committed, because a committed entry of a later term precedes it or is at its place.
+    Doomed {
+        term: Term,
+        /// What it waits for where Raft's guarantees do not hold.
+        what: Uncommitted,
+    },
     /// The facts hold, but Raft's guarantees do not tell what follows from them.
     Unguaranteed { facts: Box<Self>, lapse: Lapse },
 }
@@ -205,19 +212,34 @@ pub(super) fn entry_why(
     if index == LogIndex::ZERO {
         return None;
     }
+
+    let state = match server.log().term_at(index) {
+        Some(term) if witness.has_lookalike(server, index) => of_lookalike(server, index, term),
+        _ => with_fact(
+            known_state(world, witness, server, index),
+            world,
+            witness,
+            index,
+        ),
+    };
+    let state = match state {
+        EntryStatus::Waits {
+            term,
+            what:
+                what @ (Uncommitted::NoLeader(_)
+                | Uncommitted::TooFew { .. }
+                | Uncommitted::OlderTerm { .. }),
+        } if is_committed(index, term, witness) == Some(false) => {
+            EntryStatus::Doomed { term, what }
+        }
+        other => other,
+    };
+
     Some(EntryWhy {
         node: id,
         index,
         removed: witness.removal(id, index),
-        state: match server.log().term_at(index) {
-            Some(term) if witness.has_lookalike(server, index) => of_lookalike(server, index, term),
-            _ => with_fact(
-                known_state(world, witness, server, index),
-                world,
-                witness,
-                index,
-            ),
-        },
+        state,
         retry_of: server.retry_of(index),
         outlook: None,
     })

@@ -84,6 +84,9 @@ impl Lapse {
 
     fn of_entry(&self, entry: &mut EntryWhy) {
         entry.retry_of = None;
+        if let EntryStatus::Doomed { term, what } = entry.state.clone() {
+            entry.state = EntryStatus::Waits { term, what };
+        }
         if entry.state.has_forecast() {
             entry.state = EntryStatus::Unguaranteed {
                 facts: Box::new(entry.state.clone()),
@@ -121,7 +124,7 @@ impl EntryStatus {
             | Self::Unguaranteed { .. } => false,
             Self::CommittedElsewhere { commit_index, .. } => commit_index.is_some(),
             Self::LeaderUnaware { is_outdated, .. } => !*is_outdated,
-            Self::CommittedUnknown { .. } | Self::Superseded { .. } => true,
+            Self::CommittedUnknown { .. } | Self::Superseded { .. } | Self::Doomed { .. } => true,
             Self::Waits { what, .. } => match what {
                 Uncommitted::NotOnLeader { found, .. } => found.is_some(),
                 Uncommitted::AtNextAnswer { .. } => true,

@@ -15,8 +15,8 @@ mod waits;
 
 pub(crate) use elections::ElectionTimes;
 pub use elections::{
-    ChangeWait, Contender, FollowerFacts, FollowerTimer, LeaderFacts, LeaderWhy, NodeWhy,
-    UnnoticedChange, VoteWhy,
+    ChangeWait, Contender, ElectionWhy, FollowerFacts, FollowerTimer, LeaderFacts, LeaderWhy,
+    NodeWhy, UnnoticedChange, Vacancy, VoteWhy,
 };
 pub use entries::{EntryStatus, EntryWhy, MissingCopies, Uncommitted};
 use flotilla_raft::{LogIndex, NodeId, Policy, Term};

@@ -2,7 +2,8 @@
 
 use flotilla_raft::{Policy, RequestWait};
 
-use super::{Explanation, LeaderWhy, OperationState, OperationWhy, VoteWhy};
+use super::{ElectionWhy, Explanation, LeaderWhy, OperationState, OperationWhy, VoteWhy};
+use crate::explain::facts::NoWinnerCause;
 use crate::explain::observed::Witness;
 use crate::explain::wording::{Clause, ClauseGroup};
 use crate::sim::RaftConfig;
@@ -14,7 +15,11 @@ pub(super) fn wrong_rules(answer: &Explanation, raft: &RaftConfig, witness: &Wit
     let tries_votes = matches!(
         answer,
         Explanation::Vote(VoteWhy::WouldGrant { .. } | VoteWhy::WouldRefuse { .. })
-            | Explanation::Leader(LeaderWhy::Timeout { .. })
+            | Explanation::Leader(LeaderWhy::Missing(
+                _,
+                ElectionWhy::Timeout { .. }
+                    | ElectionWhy::NobodyCan(NoWinnerCause::Outdated { .. })
+            ))
     );
 
     // Without a no-op, such a read waits under Raft's rules, too.

@@ -4,7 +4,7 @@ use flotilla_raft::{MembershipChange, NodeId, Rule, Span};
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
 use super::operations::OperationLine;
-use super::{AddedLine, Say};
+use super::{Line, Say};
 use crate::sim::{
     ClientEvent, ClientFinding, EventKind, Happening, Importance, LegEnd, Server, World,
 };
@@ -76,14 +76,10 @@ pub fn event_lines(world: &World) -> impl Iterator<Item = EventLine> {
 }
 
 /// Both times are true ones, and `lasts` is on the server's clock. `None` if the timer does not run.
-pub(crate) fn timeout_chosen(server: NodeId, lasts: Span, world: &World) -> Option<AddedLine> {
+pub(crate) fn timeout_chosen(server: NodeId, lasts: Span, world: &World) -> Option<Line> {
     let whole = world.server(server)?.clock_rate().true_span(lasts);
     let left = timer_left(server, world)?;
-    Some(AddedLine::TimeoutChosen(
-        server,
-        in_whole_millis(whole),
-        left,
-    ))
+    Some(Line::TimeoutChosen(server, in_whole_millis(whole), left))
 }
 
 /// The true time until the server times out.
@@ -96,7 +92,7 @@ const fn in_whole_millis(span: Span) -> Span {
     Span::from_millis((span.0 + 500) / 1_000)
 }
 
-fn worded(line: AddedLine) -> EventLineContent {
+fn worded(line: Line) -> EventLineContent {
     EventLineContent::Worded(Translated::new(move |lang| line.say(lang)))
 }
 
@@ -141,7 +137,7 @@ fn of_client(event: &ClientEvent, world: &World) -> Option<EventLineContent> {
             finding: ClientFinding::Unreachable(server),
             ..
         } => {
-            return Some(worded(AddedLine::CannotConnect(
+            return Some(worded(Line::CannotConnect(
                 letter(request)?,
                 server,
                 request,
@@ -170,7 +166,7 @@ pub fn event_line(happening: &Happening, world: &World) -> Option<EventLine> {
         }
         Happening::Client(ref event) => of_client(event, world)?,
         Happening::WillLoseReply(beside) => {
-            worded(AddedLine::WillLoseReply(world.letter_beside(beside)))
+            worded(Line::WillLoseReply(world.letter_beside(beside)))
         }
         Happening::TimeoutChosen(server, lasts) => worded(timeout_chosen(server, lasts, world)?),
         _ => EventLineContent::Happening(happening.clone()),

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{NodeId, NodeSet, Span};
 use flotilla_text::i18n::{Lang, list, paragraph, say, text};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::Say;
 use super::rules::say_rule;
@@ -227,7 +227,7 @@ fn partitioned(groups: &[NodeSet], lang: Lang) -> String {
         several => say!(
             lang,
             "The network is partitioned: {groups}.",
-            groups = joined(several, " | ")
+            groups = join(several, " | ")
         ),
     }
 }

@@ -1,12 +1,13 @@
 //! Defines the texts of headlines, of reasons and of the event log, and writes the names and numbers in them.
 
-mod added_line;
 mod causes;
 mod change_titles;
 mod clause;
 mod client_deed;
+mod damage;
 mod disproof;
 mod election_loop;
+mod entry_name;
 mod event_log;
 mod happenings;
 mod hosts;
@@ -22,18 +23,19 @@ mod reasons;
 mod recovery;
 mod refusals;
 mod rules;
-pub(super) mod traits;
+mod traits;
 mod typeset;
 
 use std::fmt;
 
-pub use added_line::{AddedLine, Damage};
 pub use causes::CauseNote;
 pub use change_titles::{RuleTitles, change_title};
 pub use clause::{Clause, ClauseGroup};
 pub use client_deed::ClientDeed;
+pub use damage::Damage;
 pub use disproof::command_with_result;
 pub use election_loop::{ElectionLoopCause, LoopCondition};
+pub use entry_name::{EntryFate, EntryName};
 pub use event_log::{EventLine, event_line, event_lines};
 pub(crate) use event_log::{timeout_chosen, timer_left};
 use flotilla_raft::{Configuration, NodeSet};
@@ -42,11 +44,11 @@ pub(crate) use happenings::percent;
 pub use hosts::briefly_by_host;
 pub use hosts::{HostEvent, by_host};
 pub use lapse::Lapse;
-pub use line::{EntryFate, EntryName, Line, Topic};
+pub use line::{Line, Topic};
 pub use numbers::ServerGroup;
 pub use operations::short_form;
 pub(crate) use operations::{client_name, quoted, shortened};
-pub use operations::{leg_arrives, leg_departs, leg_words, on_one_line};
+pub use operations::{leg_departs, leg_words, on_one_line};
 pub use placeholders::{
     Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share,
     TheClient, Voters,
@@ -55,7 +57,7 @@ pub use pre_vote::{PreVoteGround, PreVoteOutcome};
 pub use principle::Principle;
 pub use reasons::Reason;
 pub use recovery::{Recovery, StoreSource};
-pub(crate) use traits::{Rounded, Say};
+pub use traits::{Rounded, Say};
 pub use typeset::typeset;
 
 use crate::check::count::{Count, QuorumSize};

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::Rounded;
 
@@ -34,9 +34,9 @@ impl fmt::Display for ServerGroup {
         let rows = ids.chunk_by(|one, next| one.number() + 1 == next.number());
         let rows = rows.map(|row| match row {
             [first, _, .., last] => format!("{first}–{last}"),
-            _ => joined(row, ", "),
+            _ => join(row, ", "),
         });
-        f.write_str(&joined(rows, ", "))
+        f.write_str(&join(rows, ", "))
     }
 }
 

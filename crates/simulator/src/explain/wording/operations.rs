@@ -245,11 +245,6 @@ pub fn leg_departs(leg: &Leg, world: &World) -> Option<String> {
     leg_words(leg, world, false, Lang::English)
 }
 
-/// [`leg_words`] for the arrival, in English.
-pub fn leg_arrives(leg: &Leg, world: &World) -> Option<String> {
-    leg_words(leg, world, true, Lang::English)
-}
-
 /// Says that an operation or its answer leaves, or `arrives` at, a client, the proxy or a node.
 pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<String> {
     let record = world.operation(leg.operation)?;

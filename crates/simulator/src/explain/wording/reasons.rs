@@ -256,7 +256,6 @@ catalogue! {
         CandidateTimer(server: NodeId, time: InWords<Time>): "The election timer of {server} is set to run out at {time}.";
 
         NoLeader: "There is no leader.";
-        NoActiveLeader: "The latest term has no active leader.";
         NoWinnerYet: "There is no leader yet.";
         OnlyEarlierLeader(leader: NodeId, term: Term): "{leader} still leads term {term}, but no server leads a later term.";
         NoVotesInTime: "As things are, no candidate can get the votes of a majority before it times out again (§5.6).";

@@ -1,5 +1,4 @@
-//! The released traits. Their only public path is `explain::why`: with a second, hidden one, `cargo semver-checks` would
-//! take them for sealed.
+//! The two ways in which a value becomes words.
 
 use flotilla_text::i18n::{Lang, with_decimal_sign};
 

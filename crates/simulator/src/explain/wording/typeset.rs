@@ -1,6 +1,6 @@
 //! Gives a finished sentence the punctuation of its language.
 
-use flotilla_text::i18n::{Lang, list};
+use flotilla_text::i18n::{Lang, is_wide, list};
 
 /// Groups of servers are written alike in every language, as `S1, S2`, and a translation cannot know whether a
 /// placeholder begins with a number or a word. So Chinese gets its own commas here, and no space between two characters.
@@ -39,9 +39,4 @@ fn begins_with_server(text: &str) -> bool {
 fn ends_with_server(text: &str) -> bool {
     let before = text.trim_end_matches(|c: char| c.is_ascii_digit());
     before.len() < text.len() && before.ends_with('S')
-}
-
-/// `true` for Chinese characters and their punctuation.
-const fn is_wide(c: char) -> bool {
-    matches!(c, '\u{3000}'..='\u{303f}' | '\u{4e00}'..='\u{9fff}' | '\u{ff00}'..='\u{ff60}')
 }

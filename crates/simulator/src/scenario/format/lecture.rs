@@ -5,7 +5,7 @@ use std::fmt::{self, Write};
 
 use flotilla_raft::Time;
 use flotilla_text::named_enum;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use toml::de::{DeTable, DeValue};
 
 use super::reader::{FileReader, MAX_INTEGER, TomlTable, TomlValue};
@@ -257,7 +257,7 @@ fn stop(
 /// Reads a title or a caption, and joins its lines.
 fn line(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<String> {
     let text = reader.string(value, "a string in quotes")?;
-    let line = joined(text.split_whitespace(), " ");
+    let line = join(text.split_whitespace(), " ");
     let count = line.chars().count();
     if count > MAX_CAPTION_CHARS {
         reader.error_at(

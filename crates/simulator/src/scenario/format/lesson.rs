@@ -10,7 +10,7 @@ use toml::de::DeValue;
 use super::reader::{FileReader, MAX_INTEGER, TomlTable, TomlValue};
 use super::{
     KEYS, MAX_TEXT_BYTES, RawTable, VerbKey, argument, card_picture, cluster_and_script, config,
-    expect, steps, verbs,
+    expect, steps,
 };
 use crate::scenario::lesson::{
     Answer, Card, Feedback, Kind, LEVELS, Lesson, Phrase, Placeholders, Points, Show, Task, WhatIf,

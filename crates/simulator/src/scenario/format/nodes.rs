@@ -1,7 +1,7 @@
 //! Reads nodes: by name, such as `"S1"`, or by their role when the step is taken, such as `"leader"`.
 
 use flotilla_raft::{NodeId, NodeSet};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use toml::de::DeValue;
 
 use super::reader::{FileReader, TomlValue, entries};
@@ -163,5 +163,5 @@ fn ranges(nodes: NodeSet) -> String {
             format!("{first} to {last}")
         }
     });
-    joined(texts, ", ")
+    join(texts, ", ")
 }

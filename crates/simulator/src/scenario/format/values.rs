@@ -3,7 +3,7 @@
 use std::fmt::{Display, Write};
 
 use flotilla_raft::{NodeId, Span, Time};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::reader::MAX_INTEGER;
 use crate::scenario::script::{NodeSelector, Selector};
@@ -85,7 +85,7 @@ fn shortest(value: f64, is_exact: impl Fn(f64) -> bool) -> String {
 
 /// An array of values that are already TOML.
 pub(super) fn array(items: impl IntoIterator<Item: Display>) -> String {
-    format!("[{}]", joined(items, ", "))
+    format!("[{}]", join(items, ", "))
 }
 
 pub(super) fn pair(key: &dyn Display, value: &dyn Display) -> String {
@@ -94,7 +94,7 @@ pub(super) fn pair(key: &dyn Display, value: &dyn Display) -> String {
 
 /// An inline table of pairs that are already TOML.
 pub(super) fn braces(pairs: impl IntoIterator<Item = String>) -> String {
-    match joined(pairs, ", ").as_str() {
+    match join(pairs, ", ").as_str() {
         "" => "{}".to_owned(),
         pairs => format!("{{ {pairs} }}"),
     }

@@ -1,6 +1,6 @@
 //! Words for errors: quotes from the file, lists of right values, and guesses at a typo.
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use toml::de::DeValue;
 
 use super::lookalike::is_invisible;
@@ -80,7 +80,7 @@ pub(super) fn right_place(key: &str, place: &str) -> Option<String> {
         return Some("above the first table".to_owned());
     }
     let settings = ALL_SETTINGS.iter().filter(|setting| setting.key == key);
-    let tables = joined(settings.map(|setting| setting.table), "] or [");
+    let tables = join(settings.map(|setting| setting.table), "] or [");
     if !tables.is_empty() {
         return Some(format!("under [{tables}]"));
     }

@@ -1,7 +1,7 @@
 //! Checks the expectations of a scenario, at once or over a period.
 
 use flotilla_raft::Time;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::Run;
 use super::condition::{ConditionOutcome, TimedCondition};
@@ -90,7 +90,7 @@ impl Run {
         let periods = periods
             .into_iter()
             .filter_map(|(word, span)| Some(format!("{word} {}", span?)));
-        let when = format!(" ({})", joined(periods, ", "));
+        let when = format!(" ({})", join(periods, ", "));
         let before = self.failures.len();
         self.check_at(at, expectation, &when);
         if self.failures.len() == before {

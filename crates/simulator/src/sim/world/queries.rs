@@ -103,11 +103,6 @@ impl World {
         self.proxy.config
     }
 
-    /// Returns the node that the proxy takes for the leader.
-    pub const fn proxy_leader(&self) -> Option<NodeId> {
-        self.proxy.leader()
-    }
-
     /// Returns the last leader that a node named and the proxy did not ask.
     pub const fn proxy_declined(&self) -> Option<DeclinedHint> {
         self.proxy.last_declined()

@@ -108,7 +108,7 @@ fn leader_that_needs_all_is_stranded_by_one_crash() {
     assert!(!run.tallies().can_commit());
     assert!(run.monitor().is_safe());
     assert_eq!(
-        run.narration().line.to_string(),
+        run.narration().sentence.to_string(),
         "S1 cannot commit x=1: it reaches only 4 of 5 servers."
     );
 }

@@ -1,6 +1,7 @@
 //! Tests that explanations are paragraphs of whole sentences.
 
 use flotilla_simulator::scenario::Advance;
+use flotilla_text::i18n::Lang;
 use test_support::{file, run_of};
 
 use super::every_subject;
@@ -18,7 +19,7 @@ fn explanations_are_whole_sentences() {
         while run.advance(end) != Advance::Idle {
             if run.world().events().is_multiple_of(101) {
                 every_subject(&run, |subject| {
-                    assert_is_prose(&run.why(subject).expect("it is there").to_string());
+                    assert_is_prose(&run.answer(subject).say(Lang::English));
                 });
             }
         }

@@ -115,7 +115,7 @@ fn a_win_outweighs_the_append_of_the_same_instant() {
     let mut run = start(WAITING_REQUESTS);
     run.run_to(at_millis(811));
     assert_eq!(
-        run.narration().line.to_string(),
+        run.narration().sentence.to_string(),
         "S1 wins term 3 with 3 of 5 votes."
     );
     assert!(rows(&run).last().unwrap().starts_with("S1 appends x=1"));

@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 
 use flotilla_simulator::explain::answer::Reasoning;
 use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::{Advance, Run, Scenario};
 use flotilla_text::i18n::Lang;
 use test_support::{FOREVER, run_of, scenario};

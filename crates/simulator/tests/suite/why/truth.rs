@@ -5,17 +5,17 @@
 //!
 //! `TRUTH_SEEDS=2000 cargo test --workspace --test simulator why::truth` checks more runs.
 
-mod added_lines;
 mod causes;
 mod claims;
 mod click;
 mod election_loop;
 mod exchanges;
+mod facts;
 mod fates;
 mod future;
-mod headlines;
 mod history;
 mod lab_clients;
+mod lines;
 mod marks;
 mod oracle;
 mod pre_vote;
@@ -29,6 +29,7 @@ mod runs;
 mod senders;
 mod situations;
 mod story;
+mod violations;
 mod visit;
 
 use claims::Verdicts;
@@ -41,22 +42,18 @@ use crate::random_verbs::USUAL_VERBS;
 const ONLY_IN_FREE_LAB: [&str; 3] = [
     "Situation::Unsettled",
     "Damage::StoredLate",
-    "AddedLine::NewClient",
+    "Line::NewClient",
 ];
 
-/// The page never says these. They word values that only a program can make with the released types.
-const ONLY_IN_LIBRARY: [&str; 11] = [
-    // With a run, an answer tells what became of each request.
+/// No run says these.
+const NEVER_SAID: [&str; 8] = [
+    // An answer tells what became of each request.
     "Reason::NotReplied",
     "Reason::CannotReply",
     "Reason::AwaitsAcknowledgements",
     // The session quotes the rule instead.
     "Reason::RulesChanged",
-    // With a run, an answer knows whether another leader exists.
-    "Reason::NoActiveLeader",
-    // `AddedLine` words votes and refusals, and a request's write ends only with a reply.
-    "Line::GrantVotes",
-    "Line::RefuseVotes",
+    // A request's write ends only with a reply.
     "Line::GetsNoReply",
     // A server refuses its forwarded reads when it forgets its leader.
     "Reason::CannotAsk",
@@ -94,10 +91,9 @@ fn every_kind_of_sentence_occurs_and_is_true() {
     }
 
     let kinds = [
-        headlines::LINES,
-        headlines::DAMAGES,
-        headlines::ASSUMPTIONS,
-        added_lines::ADDED_LINES,
+        lines::LINES,
+        violations::DAMAGES,
+        violations::ASSUMPTIONS,
         election_loop::ELECTION_LOOPS,
         election_loop::CONDITIONS,
         fates::FATES,
@@ -116,7 +112,7 @@ fn every_kind_of_sentence_occurs_and_is_true() {
     ];
     let mut kinds = kinds.concat();
     kinds.retain(|kind| {
-        !ONLY_IN_LIBRARY.contains(kind)
+        !NEVER_SAID.contains(kind)
             && !AFTER_THE_END.contains(kind)
             && !ONLY_IN_FREE_LAB.contains(kind)
     });

@@ -795,7 +795,7 @@ crash = "leader"
             break;
         }
         // An answer and a leader's first entry do not change the narration.
-        let line = timeline.run().narration().line.to_string();
+        let line = timeline.run().narration().sentence.to_string();
         if told.last() != Some(&line) {
             told.push(line);
         }
@@ -831,7 +831,7 @@ crash = "leader"
     for expected in &told[told.len() - 2..] {
         timeline.find(of_the_crashed, Direction::Forward { until });
         assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
-        assert_eq!(&timeline.run().narration().line.to_string(), expected);
+        assert_eq!(&timeline.run().narration().sentence.to_string(), expected);
     }
 }
 

@@ -9,11 +9,12 @@ use crate::explain::wording::{Awaited, InWords, LinkDirection, OnLinks, Reason, 
 use crate::sim::{LossCause, Probability, World};
 
 impl Description<'_> {
-    /// Returns `false` if there is no record: without a run, and for a recorded one.
+    /// Returns `false` for a recorded run, which does not show where its messages are.
     pub(super) fn say_awaited(&mut self, asker: NodeId, servers: NodeSet, index: LogIndex) -> bool {
-        let Some(run) = self.run.filter(|run| run.world.coverage().is_none()) else {
+        let run = self.run;
+        if self.simulated().is_none() {
             return false;
-        };
+        }
         for (messages, place) in awaited(asker, servers, index, run) {
             self.say(sentence(messages, place));
             self.say_each(faults_behind(messages, place, run.world));

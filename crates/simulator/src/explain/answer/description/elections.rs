@@ -5,12 +5,14 @@ use flotilla_raft::{LogIndex, NodeId, NodeSet, Span, VoteRefusal};
 use super::awaited::grouped;
 use super::{Describe, Description};
 use crate::explain::facts::{
-    Leaders, MissingVotesCause, NoWinnerCause, hopeless_wait, removed_but_running, running_servers,
+    MissingVotesCause, NoWinnerCause, hopeless_wait, removed_but_running, running_servers,
 };
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::majority::newest_configuration;
 use crate::explain::observed::{FaultKind, Observers, VoteForecast};
-use crate::explain::state::{Contender, LeaderWhy, Unrest, VoteWhy, fast_clocks};
+use crate::explain::state::{
+    Contender, ElectionWhy, LeaderWhy, Unrest, Vacancy, VoteWhy, fast_clocks,
+};
 use crate::explain::wording::{InWords, Reason, Several, Share};
 use crate::sim::{Server, World};
 
@@ -85,53 +87,55 @@ fn grounds(refused: &[(NodeId, VoteRefusal)]) -> impl Iterator<Item = Reason> {
 
 impl Describe for LeaderWhy {
     fn describe(&self, to: &mut Description<'_>) {
-        if matches!(self, Self::Leads(_) | Self::Unseen) {
-            return election(self, to);
+        match self {
+            Self::Leads(leads) => leads.describe(to),
+            Self::Unseen => to.say(Reason::LeaderUnseen),
+            Self::Missing(vacancy, state) => {
+                vacancy.describe(to);
+                election(state, to);
+            }
         }
+    }
+}
 
-        // The released type does not tell whether a paused or an outdated leader exists.
-        let Some(world) = to.simulated() else {
-            to.say(Reason::NoActiveLeader);
-            return election(self, to);
-        };
-
-        let is_open = matches!(self, Self::Campaign(_) | Self::Split { is_over: false, .. });
-        match Leaders::of(world) {
-            Leaders::One(id)
-            | Leaders::WithoutMajority(id)
-            | Leaders::Several { latest: id, .. } => {
-                if let Some(leader) = world.server(id) {
-                    to.say(Reason::OnlyEarlierLeader(
-                        id,
-                        leader.hard_state().current_term,
-                    ));
-                    if leader.is_paused() {
-                        to.say(Reason::ArePaused(id.into()));
-                    }
+impl Describe for Vacancy {
+    fn describe(&self, to: &mut Description<'_>) {
+        match *self {
+            Self::OnlyEarlier {
+                leader,
+                term,
+                is_paused,
+            } => {
+                to.say(Reason::OnlyEarlierLeader(leader, term));
+                if is_paused {
+                    to.say(Reason::ArePaused(leader.into()));
                 }
             }
-            Leaders::NoneYet if is_open => to.say(Reason::NoWinnerYet),
-            Leaders::NoneYet | Leaders::NobodyCan(_) => to.say(Reason::NoLeader),
-        }
-        match NoWinnerCause::of(world) {
-            Some(found) => no_winner(found, self, world, to),
-            None => election(self, to),
+            Self::NoWinnerYet => to.say(Reason::NoWinnerYet),
+            Self::NoLeader => to.say(Reason::NoLeader),
         }
     }
 }
 
 /// Names the faults behind a cluster in which nobody can win. The votes and timers of the present election make no difference then.
-fn no_winner(no_winner: NoWinnerCause, state: &LeaderWhy, world: &World, to: &mut Description<'_>) {
+fn no_winner(no_winner: NoWinnerCause, to: &mut Description<'_>) {
+    let world = to.run.world;
     let voters = newest_configuration(world).electorate();
     match no_winner {
-        NoWinnerCause::TooFewUp { up, .. } => {
-            election(state, to);
+        NoWinnerCause::TooFewUp { up, removed } => {
+            to.say(if up.nodes().is_empty() {
+                Reason::NoneUp
+            } else {
+                Reason::TooFewUp(Share(up))
+            });
+            to.say_of(removed, Reason::UpButRemoved);
             if let Some(asker) = up.nodes().iter().next() {
                 to.say_present_faults(asker, up.others());
             }
         }
         NoWinnerCause::DisksHang(servers) => {
-            election(state, to);
+            to.say_of(servers, Reason::DisksHang);
+            to.say(Reason::VotesWaitForDisk);
             if let Some(asker) = servers.iter().next() {
                 to.say_present_faults(
                     asker,
@@ -140,16 +144,14 @@ fn no_winner(no_winner: NoWinnerCause, state: &LeaderWhy, world: &World, to: &mu
             }
         }
         NoWinnerCause::OutOfReach(closest, reach) => {
-            election(state, to);
+            to.say(Reason::OutOfReach);
+            to.say(Reason::Closest(closest, Share(reach)));
             to.say_present_faults(closest, reach.others());
             let removed = removed_but_running(world).difference(reach.of().members());
             to.say_of(
                 removed.intersection(in_reach(world, closest)),
                 Reason::UpButRemoved,
             );
-        }
-        NoWinnerCause::TooSlow(_) if matches!(state, LeaderWhy::OutOfTime { .. }) => {
-            election(state, to)
         }
         NoWinnerCause::TooSlow(closest) => {
             to.say(Reason::NoVotesInTime);
@@ -182,26 +184,12 @@ fn no_winner(no_winner: NoWinnerCause, state: &LeaderWhy, world: &World, to: &mu
 }
 
 /// The sentences after "There is no leader."
-fn election(state: &LeaderWhy, to: &mut Description<'_>) {
+fn election(state: &ElectionWhy, to: &mut Description<'_>) {
     match *state {
-        LeaderWhy::ByHand => to.say(Reason::ByHand),
-        LeaderWhy::Leads(ref leads) => leads.describe(to),
-        LeaderWhy::TooFewUp(up) if up.nodes().is_empty() => to.say(Reason::NoneUp),
-        LeaderWhy::TooFewUp(up) => to.say(Reason::TooFewUp(Share(up))),
-        LeaderWhy::TooFewMembersUp { up, removed } => {
-            election(&LeaderWhy::TooFewUp(up), to);
-            to.say_of(removed, Reason::UpButRemoved);
-        }
-        LeaderWhy::DisksHang(servers) => {
-            to.say_of(servers, Reason::DisksHang);
-            to.say(Reason::VotesWaitForDisk);
-        }
-        LeaderWhy::OutOfReach { node, reach } => {
-            to.say(Reason::OutOfReach);
-            to.say(Reason::Closest(node, Share(reach)));
-        }
-        LeaderWhy::InStep { timeout } => to.say(Reason::InStep(timeout)),
-        LeaderWhy::Split {
+        ElectionWhy::ByHand => to.say(Reason::ByHand),
+        ElectionWhy::NobodyCan(cause) => no_winner(cause, to),
+        ElectionWhy::InStep { timeout } => to.say(Reason::InStep(timeout)),
+        ElectionWhy::Split {
             term,
             ref contenders,
             is_over,
@@ -223,20 +211,18 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
             }
             // While prompt voters can still decide it, the tallies say enough.
             for contender in contenders {
-                if to.simulated().is_some()
-                    && !to.has_enough_without_faults(
-                        contender.node,
-                        contender.votes,
-                        contender.unanswered,
-                    )
-                {
+                if !to.has_enough_without_faults(
+                    contender.node,
+                    contender.votes,
+                    contender.unanswered,
+                ) {
                     silent_voters(contender, to);
                 }
             }
             to.say_each(next.map(|(server, at)| Reason::NextTimer(server, InWords(at))));
         }
-        LeaderWhy::Campaign(ref contender) => contender.describe(to),
-        LeaderWhy::Timeout {
+        ElectionWhy::Campaign(ref contender) => contender.describe(to),
+        ElectionWhy::Timeout {
             node,
             due,
             left,
@@ -248,7 +234,7 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
             });
             ballot.describe(to);
         }
-        LeaderWhy::OutOfTime {
+        ElectionWhy::OutOfTime {
             late,
             write,
             latency,
@@ -269,9 +255,7 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
                 Reason::ElectionTakesMessages(latency, timeout)
             });
 
-            if let Some(world) = to.simulated() {
-                to.say_each(fast_clock_reasons(world));
-            }
+            to.say_each(fast_clock_reasons(to.run.world));
 
             let count = late.by_disks + late.by_network;
             if count > 0 {
@@ -279,27 +263,22 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
             }
             // Every contender has the same trouble.
             match **now {
-                LeaderWhy::Split {
+                ElectionWhy::Split {
                     ref contenders,
                     is_over: false,
                     ..
-                } if to.simulated().is_some()
-                    && let Some(first) = contenders.first() =>
-                {
-                    silent_voters(first, to)
-                }
+                } if let Some(first) = contenders.first() => silent_voters(first, to),
                 _ => election(now, to),
             }
         }
-        LeaderWhy::Unsettled {
+        ElectionWhy::Unsettled {
             ref causes,
             ref now,
         } => {
             causes.describe(to);
             election(now, to);
         }
-        LeaderWhy::NobodyMay => to.say(Reason::NobodyMay),
-        LeaderWhy::Unseen => to.say(Reason::LeaderUnseen),
+        ElectionWhy::NobodyMay => to.say(Reason::NobodyMay),
     }
 }
 
@@ -356,13 +335,6 @@ impl Describe for VoteWhy {
     }
 }
 
-/// The ground of a voter whose name is not known.
-impl Describe for VoteRefusal {
-    fn describe(&self, to: &mut Description<'_>) {
-        to.say_each(Reason::grounds(NodeSet::EMPTY, *self));
-    }
-}
-
 /// No action names the links of a server that joins during a partition.
 fn joined_apart(server: NodeId, leader: NodeId, run: Observers<'_>) -> Option<Reason> {
     let joined = run
@@ -387,67 +359,74 @@ impl Describe for [Unrest] {
 
 impl Describe for Unrest {
     fn describe(&self, to: &mut Description<'_>) {
+        to.say_each(unrest_reasons(self));
+
+        let world = to.run.world;
         match *self {
-            Self::Deposes {
-                server,
-                leaders,
-                since,
-                has_pre_vote,
-            } => {
-                to.say(Reason::KeepsDeposing(server, InWords(since), leaders));
-                if !has_pre_vote {
-                    to.say(Reason::PreVoteHelps);
-                }
-                if let Some(world) = to.simulated()
-                    && world.leader().is_none()
-                {
-                    let others = running_servers(world).map(Server::id);
-                    to.say_present_faults(
-                        server,
-                        others.filter(|&id| !world.carries(id, server)).collect(),
-                    );
-                }
+            Self::Deposes { server, .. } if world.leader().is_none() => {
+                let others = running_servers(world).map(Server::id);
+                to.say_present_faults(
+                    server,
+                    others.filter(|&id| !world.carries(id, server)).collect(),
+                );
             }
             Self::Unheard {
                 leader,
                 server,
                 is_cut: true,
-            } => {
-                to.say(Reason::LeaderIsCut(leader, server));
-                to.say_each(to.run.and_then(|run| joined_apart(server, leader, run)));
-            }
-            Self::Unheard { leader, server, .. } => to.say(Reason::LeaderIsLossy(leader, server)),
-            Self::SlowLinks {
-                server,
-                others,
-                round_trip,
-                timeout,
-            } => {
-                to.say(Reason::LinksTooSlow(
-                    server,
-                    Several(others),
-                    InWords(round_trip),
-                    InWords(timeout),
-                ));
-            }
-            Self::SlowDisks {
-                servers,
-                write,
-                timeout,
-            } => {
-                to.say_of(servers, |servers| {
-                    Reason::WritesTooSlow(servers, InWords(write), InWords(timeout))
-                });
-            }
-            Self::RareHeartbeats {
-                servers,
-                heartbeat,
-                timeout,
-            } => {
-                to.say_of(servers, |servers| {
-                    Reason::RareHeartbeats(servers, InWords(timeout), InWords(heartbeat))
-                });
-            }
+            } => to.say_each(joined_apart(server, leader, to.run)),
+            _ => {}
         }
     }
+}
+
+/// The sentences about the unrest itself, without the faults behind it.
+pub(crate) fn unrest_reasons(unrest: &Unrest) -> Vec<Reason> {
+    let reason = match *unrest {
+        Unrest::Deposes {
+            server,
+            leaders,
+            since,
+            has_pre_vote,
+        } => {
+            let mut reasons = vec![Reason::KeepsDeposing(server, InWords(since), leaders)];
+            if !has_pre_vote {
+                reasons.push(Reason::PreVoteHelps);
+            }
+            return reasons;
+        }
+        Unrest::Unheard {
+            leader,
+            server,
+            is_cut: true,
+        } => Reason::LeaderIsCut(leader, server),
+        Unrest::Unheard { leader, server, .. } => Reason::LeaderIsLossy(leader, server),
+        Unrest::SlowLinks {
+            server,
+            others,
+            round_trip,
+            timeout,
+        } => Reason::LinksTooSlow(
+            server,
+            Several(others),
+            InWords(round_trip),
+            InWords(timeout),
+        ),
+        Unrest::SlowDisks { servers, .. } | Unrest::RareHeartbeats { servers, .. }
+            if servers.is_empty() =>
+        {
+            return Vec::new();
+        }
+        Unrest::SlowDisks {
+            servers,
+            write,
+            timeout,
+        } => Reason::WritesTooSlow(Several(servers), InWords(write), InWords(timeout)),
+        Unrest::RareHeartbeats {
+            servers,
+            heartbeat,
+            timeout,
+        } => Reason::RareHeartbeats(Several(servers), InWords(timeout), InWords(heartbeat)),
+    };
+    vec![reason]
 }

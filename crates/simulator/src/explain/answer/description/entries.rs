@@ -3,20 +3,16 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
 
 use super::{Describe, Description};
-use crate::explain::facts::{PresentFault, is_committed, is_removed};
+use crate::explain::facts::{PresentFault, is_removed};
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{Commit, Count, Observers, Removal, RemovedBy};
-use crate::explain::state::{EntryStatus, EntryWhy, MissingCopies, Uncommitted, has_guarantees};
+use crate::explain::state::{EntryStatus, EntryWhy, MissingCopies, Uncommitted};
 use crate::explain::wording::{InWords, LinkDirection, Reason, Several, Share};
 use crate::sim::Server;
 
 impl Describe for EntryWhy {
     fn describe(&self, to: &mut Description<'_>) {
-        if let Some(doomed) = to.run.and_then(|run| doomed(self, run)) {
-            to.say(doomed);
-        } else {
-            status(&self.state, Some(self.index), to);
-        }
+        status(&self.state, Some(self.index), to);
         if to.reasons.last() == Some(&Reason::FollowerUnaware) {
             kept_unaware(self.node, to);
         }
@@ -31,20 +27,6 @@ impl Describe for EntryWhy {
         to.say_each(self.retry_of.map(Reason::IsRetry));
         self.removed.describe(to);
     }
-}
-
-/// The released type may say that an entry lacks only a leader or copies, although it can no longer be committed.
-fn doomed(entry: &EntryWhy, run: Observers<'_>) -> Option<Reason> {
-    let EntryStatus::Waits {
-        term,
-        what: Uncommitted::NoLeader(_) | Uncommitted::TooFew { .. } | Uncommitted::OlderTerm { .. },
-    } = entry.state
-    else {
-        return None;
-    };
-
-    let is_superseded = is_committed(entry.index, term, run.witness) == Some(false);
-    (is_superseded && has_guarantees(run)).then_some(Reason::EntryIsDoomed(term))
 }
 
 /// Withdraws the promise that a follower will hear of a commit, if something keeps the leader from it.
@@ -92,6 +74,7 @@ fn status(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>
         } => to.say(Reason::LogIsEmpty),
         EntryStatus::Absent { last } => to.say(Reason::LogEndsBefore(last)),
         EntryStatus::InSnapshot { snapshot } => to.say(Reason::InSnapshot(snapshot)),
+        EntryStatus::Doomed { term, .. } => to.say(Reason::EntryIsDoomed(term)),
         EntryStatus::Committed {
             commit_index,
             first,
@@ -141,8 +124,8 @@ fn status(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>
             } else {
                 Reason::UnnoticedByChangedRules
             });
-            if let Some((index, run)) = index.zip(to.run) {
-                to.say_each(uncounted_copies(index, term, run));
+            if let Some(index) = index {
+                to.say_each(uncounted_copies(index, term, to.run));
             }
             why_unnoticed(what, index, term, to);
         }
@@ -237,6 +220,7 @@ fn without_forecast(state: &EntryStatus, index: Option<LogIndex>, to: &mut Descr
         | EntryStatus::CommittedUncounted { .. }
         | EntryStatus::Declared { .. }
         | EntryStatus::Waits { .. }
+        | EntryStatus::Doomed { .. }
         | EntryStatus::Unguaranteed { .. } => status(state, index, to),
     }
 }
@@ -439,15 +423,22 @@ impl Describe for MissingCopies {
     }
 }
 
-impl Describe for Commit {
-    fn describe(&self, to: &mut Description<'_>) {
+impl Commit {
+    /// Says who committed the entry, when, and on which servers it was then.
+    pub fn reason(&self) -> Reason {
         let time = InWords(self.at);
-        to.say(match self.on {
+        match self.on {
             Some(on) if !on.is_empty() => {
                 Reason::CommittedOn(self.leader, self.term, time, Several(on), self.index)
             }
             _ => Reason::CommittedBy(self.leader, self.term, time),
-        });
+        }
+    }
+}
+
+impl Describe for Commit {
+    fn describe(&self, to: &mut Description<'_>) {
+        to.say(self.reason());
     }
 }
 

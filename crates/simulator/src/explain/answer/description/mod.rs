@@ -8,7 +8,7 @@ mod operations;
 mod servers;
 
 pub(super) use awaited::whereabouts;
-pub(super) use elections::fast_clock_reasons;
+pub(super) use elections::{fast_clock_reasons, unrest_reasons};
 use flotilla_raft::{NodeId, NodeSet};
 pub(super) use operations::{awaited_no_op, first_own_entry};
 
@@ -24,15 +24,14 @@ pub(crate) trait Describe {
 }
 
 pub(crate) struct Description<'a> {
-    /// Knows some facts that the released types lack. A program that says such a type on its own has no run.
-    run: Option<Observers<'a>>,
+    run: Observers<'a>,
     /// The sender, if the subject is an operation.
     client: TheClient,
     reasons: Vec<Reason>,
 }
 
 impl<'a> Description<'a> {
-    pub fn of(state: &(impl Describe + ?Sized), run: Option<Observers<'a>>) -> Vec<Reason> {
+    pub fn of(state: &(impl Describe + ?Sized), run: Observers<'a>) -> Vec<Reason> {
         let mut description = Self::new(run);
         state.describe(&mut description);
         description.reasons
@@ -40,12 +39,12 @@ impl<'a> Description<'a> {
 
     /// Says what keeps the replies of these servers from `asker` now.
     pub fn of_present_faults(asker: NodeId, servers: NodeSet, run: Observers<'a>) -> Vec<Reason> {
-        let mut description = Self::new(Some(run));
+        let mut description = Self::new(run);
         description.say_present_faults(asker, servers);
         description.reasons
     }
 
-    fn new(run: Option<Observers<'a>>) -> Self {
+    fn new(run: Observers<'a>) -> Self {
         Self {
             run,
             client: TheClient::default(),
@@ -61,11 +60,9 @@ impl<'a> Description<'a> {
         self.reasons.extend(reasons);
     }
 
-    /// `None` without a run, and for a recorded one, which shows neither its network nor its disks.
+    /// `None` for a recorded run, which shows neither its network nor its disks.
     fn simulated(&self) -> Option<&'a World> {
-        self.run
-            .map(|run| run.world)
-            .filter(|world| world.coverage().is_none())
+        Some(self.run.world).filter(|world| world.coverage().is_none())
     }
 
     /// `true` if the `awaited` voters without any fault can complete this count. The faults of the others then explain nothing.

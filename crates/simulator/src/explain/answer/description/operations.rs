@@ -195,7 +195,7 @@ fn earlier_commit(operation: &OperationWhy, to: &Description<'_>) -> Option<Reas
     let has_lost_leg = to
         .simulated()
         .is_some_and(|world| world.lost_leg_of(operation.number).is_some());
-    let witness = to.run?.witness;
+    let witness = to.run.witness;
     let EntryStanding::Committed(entry) = EntryStanding::of(operation.number, witness) else {
         return None;
     };
@@ -211,9 +211,7 @@ fn earlier_commit(operation: &OperationWhy, to: &Description<'_>) -> Option<Reas
 
 /// Says how the server left a write, and what became of its entry. The answer goes on to explain a deleted one.
 fn abandoned(number: u64, server: NodeId, to: &mut Description<'_>) {
-    let Some(RequestStanding { entry, heard }) =
-        to.run.and_then(|run| RequestStanding::of(number, run))
-    else {
+    let Some(RequestStanding { entry, heard }) = RequestStanding::of(number, to.run) else {
         return to.say(Reason::RequestAbandoned(to.client, server));
     };
 
@@ -242,10 +240,7 @@ fn abandoned(number: u64, server: NodeId, to: &mut Description<'_>) {
                 by: RemovedBy::Crash,
                 ..
             },
-        ) if to.run.is_some_and(|run| {
-            is_committed(entry.index, entry.term, run.witness) == Some(false)
-        }) =>
-        {
+        ) if is_committed(entry.index, entry.term, to.run.witness) == Some(false) => {
             to.say(Reason::AttemptIsSuperseded(entry.index, entry.term))
         }
         EntryStanding::Deleted(..) | EntryStanding::NotAppended | EntryStanding::Forgotten => {}

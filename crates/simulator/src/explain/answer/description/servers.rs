@@ -67,12 +67,7 @@ impl Describe for LeaderFacts {
         let server = self.node;
         to.say(Reason::Leads(server, self.term));
         if let Some(election) = self.election {
-            // The released type also has the votes that came after the win.
-            let deciding = to.run.and_then(|run| run.witness.counted_votes(server));
-            to.say(Reason::Votes(
-                server,
-                Share(deciding.unwrap_or(election.votes)),
-            ));
+            to.say(Reason::Votes(server, Share(election.votes)));
             to.say_of(election.repeated, |voters| {
                 Reason::CountedTwice(server, voters)
             });
@@ -222,7 +217,7 @@ fn promotion(id: NodeId, to: &mut Description<'_>) -> Option<()> {
     if leader.node()?.waiting_changes().next().is_none() {
         to.say(Reason::NoPromotion(id.into()));
     } else if let Some(ChangeStanding::Waiting { learners, .. }) =
-        ChangeStanding::at(leader, world, to.run?.witness)
+        ChangeStanding::at(leader, world, to.run.witness)
         && learners.contains(id)
     {
         to.say(Reason::LearnsFirst(Several(learners)));

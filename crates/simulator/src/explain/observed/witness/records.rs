@@ -47,8 +47,10 @@ pub struct Campaign {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct WonElection {
     pub term: Term,
-    /// All votes for the winner, also those that came after it had won.
+    /// The votes that the winner has counted. It stops counting when it wins.
     pub votes: Count,
+    /// All its voters, also those whose votes came after it had won.
+    pub voters: NodeSet,
     /// The voters that a wrong rule has counted more than once.
     pub repeated: NodeSet,
     pub at: Time,

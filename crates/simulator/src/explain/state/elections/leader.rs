@@ -14,14 +14,29 @@ use crate::sim::{ClockRate, Server, SpanRange, World};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LeaderWhy {
     Leads(Box<LeaderFacts>),
-    /// Too few voters run.
-    TooFewUp(Count),
-    /// No voter gets answers from a majority; `node` gets the most.
-    OutOfReach {
-        node: NodeId,
-        /// The voters that can answer it, itself included.
-        reach: Count,
+    /// The trace does not tell.
+    Unseen,
+    Missing(Vacancy, ElectionWhy),
+}
+
+/// The way in which a cluster lacks a leader.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Vacancy {
+    /// A server takes itself for the leader, but is paused or has an earlier term.
+    OnlyEarlier {
+        leader: NodeId,
+        term: Term,
+        is_paused: bool,
     },
+    /// An election is under way that a candidate can still win.
+    NoWinnerYet,
+    NoLeader,
+}
+
+/// Explains why no server has won an election.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ElectionWhy {
+    NobodyCan(NoWinnerCause),
     /// Several servers ask for votes in one term, and none has enough yet.
     Split {
         term: Term,
@@ -62,19 +77,10 @@ pub enum LeaderWhy {
         /// Explains the present election.
         now: Box<Self>,
     },
-    /// The disks of these running servers hang, so too few votes can be stored.
-    DisksHang(NodeSet),
     /// No server has both a vote and an election timer that runs.
     NobodyMay,
-    /// The trace does not tell.
-    Unseen,
     /// No server asks for votes, and none times out by itself.
     ByHand,
-    /// Too few voters run. The `removed` servers run too, but do not count.
-    TooFewMembersUp {
-        up: Count,
-        removed: NodeSet,
-    },
 }
 
 /// Explains why there is a leader of term `since` or a later one, or none.
@@ -87,21 +93,37 @@ pub(crate) fn leader_why(world: &World, witness: &Witness, since: Term) -> Leade
     if world.coverage().is_some() {
         return LeaderWhy::Unseen;
     }
-    match NoWinnerCause::of(world) {
-        Some(NoWinnerCause::TooFewUp { up, removed }) if removed.is_empty() => {
-            return LeaderWhy::TooFewUp(up);
-        }
-        Some(NoWinnerCause::TooFewUp { up, removed }) => {
-            return LeaderWhy::TooFewMembersUp { up, removed };
-        }
-        Some(NoWinnerCause::DisksHang(servers)) => return LeaderWhy::DisksHang(servers),
-        Some(NoWinnerCause::OutOfReach(node, reach)) => {
-            return LeaderWhy::OutOfReach { node, reach };
-        }
-        // This type has no case for these two, so it tells the present election.
-        Some(NoWinnerCause::TooSlow(_) | NoWinnerCause::Outdated { .. }) | None => {}
+
+    let election = match NoWinnerCause::of(world) {
+        None => present_election(world, witness),
+        // If elections have run out of time before, their history explains more.
+        Some(cause @ NoWinnerCause::TooSlow(_)) => match present_election(world, witness) {
+            late @ ElectionWhy::OutOfTime { .. } => late,
+            _ => ElectionWhy::NobodyCan(cause),
+        },
+        Some(cause) => ElectionWhy::NobodyCan(cause),
+    };
+    LeaderWhy::Missing(vacancy(world, &election), election)
+}
+
+fn vacancy(world: &World, election: &ElectionWhy) -> Vacancy {
+    if let Some(leader) = world.leader().and_then(|id| world.server(id)) {
+        return Vacancy::OnlyEarlier {
+            leader: leader.id(),
+            term: leader.hard_state().current_term,
+            is_paused: leader.is_paused(),
+        };
     }
 
+    match election {
+        ElectionWhy::Campaign(_) | ElectionWhy::Split { is_over: false, .. } => {
+            Vacancy::NoWinnerYet
+        }
+        _ => Vacancy::NoLeader,
+    }
+}
+
+fn present_election(world: &World, witness: &Witness) -> ElectionWhy {
     let eligible: Vec<Eligible<'_>> = world
         .servers()
         .iter()
@@ -111,12 +133,12 @@ pub(crate) fn leader_why(world: &World, witness: &Witness, since: Term) -> Leade
         .collect();
 
     if let Some(timeout) = in_step(world, &eligible) {
-        return LeaderWhy::InStep { timeout };
+        return ElectionWhy::InStep { timeout };
     }
 
     let contenders = contenders(world, witness, &eligible);
     if contenders.is_empty() && world.has_manual_timeouts() {
-        return LeaderWhy::ByHand;
+        return ElectionWhy::ByHand;
     }
 
     let next = next_timeout(world, &eligible);
@@ -151,7 +173,7 @@ fn next_timeout(world: &World, eligible: &[Eligible<'_>]) -> Option<(NodeId, Tim
 }
 
 /// Adds what has kept the cluster from settling to the explanation of the present election.
-fn with_causes(world: &World, witness: &Witness, now: LeaderWhy) -> LeaderWhy {
+fn with_causes(world: &World, witness: &Witness, now: ElectionWhy) -> ElectionWhy {
     let is_restless = unrest::is_restless(world, witness);
     let is_out_of_time = unrest::is_out_of_time(world, witness);
     let mut causes = if is_out_of_time {
@@ -170,16 +192,16 @@ fn with_causes(world: &World, witness: &Witness, now: LeaderWhy) -> LeaderWhy {
         return now;
     }
     let now = Box::new(now);
-    LeaderWhy::Unsettled { causes, now }
+    ElectionWhy::Unsettled { causes, now }
 }
 
-fn out_of_time(world: &World, late: Option<FailedElections>, now: LeaderWhy) -> LeaderWhy {
+fn out_of_time(world: &World, late: Option<FailedElections>, now: ElectionWhy) -> ElectionWhy {
     let ElectionTimes {
         write,
         latency,
         timeout,
     } = ElectionTimes::of(world);
-    LeaderWhy::OutOfTime {
+    ElectionWhy::OutOfTime {
         late: late.unwrap_or(FailedElections {
             since: world.now(),
             in_time: 0,
@@ -284,7 +306,7 @@ fn undecided(
     witness: &Witness,
     mut contenders: Vec<Contender>,
     next: Option<(NodeId, Time)>,
-) -> LeaderWhy {
+) -> ElectionWhy {
     // A server that is cut off raises its term, and hinders nobody.
     let is_connected = |contender: &Contender| {
         world
@@ -298,11 +320,11 @@ fn undecided(
     let latest = contenders.iter().map(|contender| contender.term).max();
     contenders.retain(|contender| Some(contender.term) == latest);
     match (contenders.pop(), next) {
-        (Some(last), _) if contenders.is_empty() => LeaderWhy::Campaign(last),
+        (Some(last), _) if contenders.is_empty() => ElectionWhy::Campaign(last),
         (Some(last), next) => {
             let term = last.term;
             contenders.push(last);
-            LeaderWhy::Split {
+            ElectionWhy::Split {
                 term,
                 is_over: matches!(
                     ElectionStanding::of_term(term, world, witness),
@@ -312,12 +334,12 @@ fn undecided(
                 next,
             }
         }
-        (None, Some((node, due))) => LeaderWhy::Timeout {
+        (None, Some((node, due))) => ElectionWhy::Timeout {
             node,
             due,
             left: due.since(world.now()),
             ballot: forecast(world, node, due),
         },
-        (None, None) => LeaderWhy::NobodyMay,
+        (None, None) => ElectionWhy::NobodyMay,
     }
 }

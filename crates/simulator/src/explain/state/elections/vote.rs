@@ -108,7 +108,7 @@ fn has_vote(world: &World, witness: &Witness, asker: &Node<SharedCommand>, voter
             .is_some_and(|node| node.current_term() == term && node.voted_for() == Some(candidate)),
         Role::Leader(_) => witness
             .election(candidate)
-            .is_some_and(|won| won.term == term && won.votes.nodes().contains(voter)),
+            .is_some_and(|won| won.term == term && won.voters.contains(voter)),
         Role::Follower | Role::PreCandidate { .. } => false,
     }
 }

@@ -5,7 +5,7 @@ use flotilla_simulator::explain::wording::{ElectionLoopCause, LoopCondition};
 use flotilla_simulator::sim::{ClockRate, Happening, Probability};
 
 use super::claims::claims_of;
-use super::headlines::has_refused;
+use super::facts::has_refused;
 use super::history::{Truth, each, ever};
 use super::reasons::end;
 

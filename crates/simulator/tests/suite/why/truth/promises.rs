@@ -4,7 +4,7 @@ use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_simulator::explain::answer::Reasoning;
 use flotilla_simulator::explain::narration::Sentence;
 use flotilla_simulator::explain::state::Outlook;
-use flotilla_simulator::explain::wording::{AddedLine, Reason};
+use flotilla_simulator::explain::wording::{Line, Reason};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, Outcome, Server};
 
@@ -23,7 +23,7 @@ pub const CLAIMS: &[&str] = &[
 
 /// The kinds that say "never" or "will". `Promises` checks these against the rest of the run.
 const PROMISES: &[&str] = &[
-    "AddedLine::AppendsRetry",
+    "Line::AppendsRetry",
     "Outlook::Committed",
     "Outlook::Doomed",
     "Reason::EntryIsDoomed",
@@ -60,7 +60,7 @@ const FORECASTS: &[&str] = &[
 
 /// These state a rule of Raft, or what an action of the lab does. They hold in every run.
 const RULES: &[&str] = &[
-    "AddedLine::WillLoseReply",
+    "Line::WillLoseReply",
     "Reason::Conflicts",
     "Reason::DeletedByLeader",
     "Reason::PausedInTerm",
@@ -71,7 +71,7 @@ const RULES: &[&str] = &[
 ];
 
 /// These say "never" of the past.
-const ABOUT_THE_PAST: &[&str] = &["AddedLine::Gone"];
+const ABOUT_THE_PAST: &[&str] = &["Line::Gone"];
 
 /// Demands that a text with "never" or "will" is in one of these lists. A quoted title, as of a changed rule, promises nothing.
 pub fn demand_check(kind: &'static str, text: &str, run: &Run, verdicts: &mut Verdicts) {
@@ -140,7 +140,7 @@ impl Promises {
 
     /// Notes the promise of a headline about the last event.
     pub fn collect_headline(&mut self, sentence: &Sentence, at: &Truth<'_>) {
-        if let Sentence::Added(AddedLine::AppendsRetry(leader, _)) = *sentence {
+        if let Sentence::Line(Line::AppendsRetry(leader, _)) = *sentence {
             let log = at.server(leader).log();
             self.0
                 .push(Never::AppliedAgain(log.last_index(), log.last_term()));

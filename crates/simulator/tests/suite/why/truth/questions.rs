@@ -6,7 +6,7 @@ use flotilla_simulator::sim::{Happening, LossCause};
 
 use super::causes::step_of;
 use super::claims::claims_of;
-use super::headlines::{has_refused, has_stepped_down};
+use super::facts::{has_refused, has_stepped_down};
 use super::history::{Truth, each, ever, now};
 use super::reasons::{has_campaigned, is_ok};
 

@@ -8,7 +8,7 @@ use flotilla_simulator::explain::narration::{
     ActionResult, DeedReporter, Narration, RestingHeadline, Sentence, Situation, WriteResult,
 };
 use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::explain::wording::{AddedLine, ElectionLoopCause, Reason};
+use flotilla_simulator::explain::wording::{ElectionLoopCause, Line, Reason};
 use flotilla_text::i18n::Lang;
 
 use super::claims::Verdicts;
@@ -18,8 +18,8 @@ use super::promises::{self, Promises};
 use super::story::StoryReader;
 use super::visit::run_of;
 use super::{
-    added_lines, causes, election_loop, fates, headlines, marks, questions, reasons, results,
-    senders, situations,
+    causes, election_loop, fates, lines, marks, questions, reasons, results, senders, situations,
+    violations,
 };
 
 pub struct PageReader<'v> {
@@ -106,7 +106,7 @@ pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Ver
     }
     let mut add = |finding| verdicts.add(truth.run, finding, || sentence.to_string());
 
-    if let Sentence::Added(AddedLine::Unsettled(cause)) = sentence {
+    if let Sentence::Line(Line::Unsettled(cause)) = sentence {
         add(election_loop::cause(&cause.0, truth));
         if let ElectionLoopCause::Conditions(conditions) = &cause.0 {
             for condition in &conditions.0 {
@@ -117,16 +117,15 @@ pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Ver
 
     if let Sentence::Violation(broken, _) | Sentence::Erasure(broken, _) = sentence {
         for assumption in broken {
-            add(headlines::assumption(assumption, truth));
+            add(violations::assumption(assumption, truth));
         }
     }
 
     let finding = match sentence {
-        Sentence::Line(line) | Sentence::Erasure(_, line) => headlines::line(line, truth),
+        Sentence::Line(line) | Sentence::Erasure(_, line) => lines::line(line, truth),
         Sentence::Rest(rest) => situations::situation(&rest.situation, truth),
-        Sentence::Added(line) => added_lines::added_line(line, truth),
         Sentence::Violation(broken, damage) => {
-            let (kind, false_claim) = headlines::damage(damage, truth);
+            let (kind, false_claim) = violations::damage(damage, truth);
             let lacks_assumption = broken.is_empty().then_some("an assumption is broken");
             (kind, false_claim.or(lacks_assumption))
         }

@@ -1,4 +1,4 @@
-//! Reads the names and numbers that a released `Line` keeps as text, such as "2 of S1–S3 and 1 of S3–S5".
+//! Reads the names and numbers that a `Line` keeps as text, such as "2 of S1–S3 and 1 of S3–S5".
 
 use flotilla_raft::{NodeId, NodeSet};
 

@@ -15,8 +15,8 @@ use flotilla_simulator::sim::{
 };
 
 use super::claims::claims_of;
+use super::facts::has_refused;
 use super::future::Replies;
-use super::headlines::has_refused;
 use super::history::{Truth, each, ever, now};
 use super::oracle::{is_majority, is_subset, needs};
 use super::{exchanges, lab_clients};
@@ -337,7 +337,6 @@ claims_of!(Reason, REASONS, fn reason(at) {
     NotReplied(servers) => [is_subset(servers.0, at.reach(at.actor())), servers.0.intersection(counted_votes(at, at.actor())).is_empty()],
     CandidateTimer(server, time) => [timer(at, server) == Some(time.0)],
     NoLeader | NoWinnerYet => [at.world.leader().is_none()],
-    NoActiveLeader => [each(at.running(), |id| !at.server(id).is_leader() || at.all().iter().any(|other| at.term(other) > at.term(id)))],
     OnlyEarlierLeader(leader, term) => [at.leads(leader, term), at.those(|other| other.is_leader() && at.term(other.id()) > term).is_empty()],
     NoVotesInTime => [running_voters(at).iter().all(|id| !has_timely_majority(at, id))],
     VotesWaitForDisk => [!at.those(|server| server.disk_hangs() || is_slow(at, at.world.disk_of(server).sync.high())).is_empty()],

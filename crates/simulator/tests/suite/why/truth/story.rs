@@ -3,7 +3,7 @@
 use flotilla_raft::{MessageKind, NodeId, Term};
 use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::narration::{RunStory, Sentence, Sequel, StoryRow};
-use flotilla_simulator::explain::wording::{AddedLine, Damage, Line};
+use flotilla_simulator::explain::wording::{Damage, Line};
 use flotilla_simulator::sim::{
     EventId, Happening, OperationRecord, Outcome, RequestState, Server, World,
 };
@@ -191,9 +191,7 @@ fn retiree(sentence: &Sentence) -> Option<NodeId> {
             | Line::LosesMajority(server)
             | Line::StepsDownAndOverwrites(server, ..),
         )
-        | Sentence::Added(AddedLine::Retires(server) | AddedLine::StepsDown(server)) => {
-            Some(server)
-        }
+        | Sentence::Line(Line::Retires(server) | Line::StepsDownPlain(server)) => Some(server),
         _ => None,
     }
 }
@@ -231,9 +229,9 @@ fn tells_split(row: &StoryRow, term: Term, at: &Truth<'_>) -> bool {
     };
     let began = at.past().take_while(has_begun).last().map(World::now);
     match (row.sentence(), &row.sequel) {
-        (Some(Sentence::Added(AddedLine::SplitVote(told, _))), _) if *told == term => true,
-        (Some(Sentence::Added(AddedLine::SplitVote(..))), &Some(Sequel::Failures(until)))
-        | (Some(Sentence::Added(AddedLine::Unsettled(_))), &Some(Sequel::Timeouts(until))) => {
+        (Some(Sentence::Line(Line::SplitVote(told, _))), _) if *told == term => true,
+        (Some(Sentence::Line(Line::SplitVote(..))), &Some(Sequel::Failures(until)))
+        | (Some(Sentence::Line(Line::Unsettled(_))), &Some(Sequel::Timeouts(until))) => {
             Some(until) >= began
         }
         _ => false,
@@ -269,19 +267,19 @@ fn tells_outcome(sentence: &Sentence, record: &OperationRecord) -> bool {
         (Sentence::Line(Line::SavedOnce(_)), Outcome::Ok(_)) => !record.operation.is_read(),
         (Sentence::Line(Line::SessionExpired(_)), Outcome::Unknown) => true,
         (
-            Sentence::Added(
-                AddedLine::Saved(.., request)
-                | AddedLine::Deleted(.., request)
-                | AddedLine::Swapped(.., request)
-                | AddedLine::SavedLate(.., request)
-                | AddedLine::AlreadySaved(.., request)
-                | AddedLine::Overtaken(.., request),
+            Sentence::Line(
+                Line::Saved(.., request)
+                | Line::Deleted(.., request)
+                | Line::Swapped(.., request)
+                | Line::SavedLate(.., request)
+                | Line::AlreadySaved(.., request)
+                | Line::Overtaken(.., request),
             ),
             Outcome::Ok(_),
         )
-        | (Sentence::Added(AddedLine::GetsNoReply(.., request)), Outcome::Unknown)
+        | (Sentence::Line(Line::EndsWithoutReply(.., request)), Outcome::Unknown)
         | (
-            Sentence::Added(AddedLine::Fails(_, request) | AddedLine::Mismatches(.., request)),
+            Sentence::Line(Line::Fails(_, request) | Line::Mismatches(.., request)),
             Outcome::Failed(_),
         ) => *request == record.number,
         _ => false,

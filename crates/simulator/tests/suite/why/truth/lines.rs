@@ -1,23 +1,237 @@
-//! The claims of the sentences that `Line` lacks.
+//! The claims of each line of the narration, at the event that it describes.
 
-use flotilla_raft::{AppendResult, LogIndex, Node, Payload, Refusal, Rule, Term, VoteRefusal};
-use flotilla_simulator::explain::wording::{AddedLine, Reason};
+use flotilla_raft::{
+    AppendResult, LogIndex, MessageKind, Node, NodeSet, Payload, Refusal, Rule, RuleChange, Term,
+    VoteRefusal,
+};
+use flotilla_simulator::explain::wording::{Line, Reason};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{
-    Happening, MessageSummary, OperationFailure, OperationStep, Outcome, Server, World,
+    Happening, MessageSummary, OperationFailure, OperationStep, Outcome, RequestState, Server,
+    World,
 };
 
 use super::claims::claims_of;
-use super::headlines::{
-    any_members, can_commit, committer, has_refused, has_stepped_down, is_blank, is_declared_now,
-    is_needed, is_share, keepers_of_change, known_leader, leaders_members, votes_received,
+use super::facts::{
+    any_members, are_left, can_commit, carry, committer, committers_members, counts_votes,
+    each_write, has_deleted, has_happened, has_refused, has_stepped_down, has_won, is_apart,
+    is_blank, is_declared_now, is_dropped, is_needed, is_share, is_whole, keepers_of_change,
+    known_leader, largest_team, leaders_members, newest_members, stays_open, votes_received,
+    wait_at, was_leader,
 };
 use super::history::{Truth, each, english, ever, now};
-use super::oracle::{is_majority, is_subset};
+use super::oracle::{counts, is_majority, is_subset, needs};
+use super::reading::ids;
 use super::reasons::{end, has_campaigned, has_timely_majority, is_ok, is_stuck_behind};
-use super::{election_loop, headlines, lab_clients, reasons};
+use super::{election_loop, lab_clients, reasons};
 
-claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
+claims_of!(Line, LINES, fn line(at) {
+    NobodyLeads => [at.world.leader().is_none()],
+    Campaigns(server, term) => [
+        now!(at, Happening::Rule(id, Rule::StartElection { .. }) if id == server),
+        at.term(server) == term,
+        at.those(|other| at.term(other.id()) >= term) == server.into(),
+    ],
+    CampaignsNext(server, term) => [now!(at, Happening::Rule(id, Rule::StartElection { .. }) if id == server), at.term(server) == term],
+    CampaignsAlone(server, term) => [at.members(server).electorate() == server.into(), at.term(server) == term],
+    CampaignsToo(server, other) => [at.candidates(at.term(server)) == NodeSet::from_iter([server, other])],
+    CampaignTogether(count, term) => [at.candidates(term).len() == count],
+    CampaignsInVain(server, reach, voters) => [
+        at.reaches_too_few(server),
+        counts(&format!("{reach} of {voters}"), at.team(server), at.members(server)),
+    ],
+    CampaignsInVainJoint(server, reach) => [at.reaches_too_few(server), counts(&english(&reach), at.team(server), at.members(server))],
+    CampaignInTurn(servers) => [each(ids(&english(&servers)), |server| at.reaches_too_few(server))],
+    AsksFirst(server) => [now!(at, Happening::Rule(id, Rule::StartPreVote { .. }) if id == server)],
+    CampaignsOutside(server) => [leaders_members(at).any(|members| !members.members().contains(server))],
+    Defeated(server, voters, count) => [
+        count == voters.0.len(),
+        each(voters.0, |voter| has_refused(at, voter, server)),
+        !at.members(server).is_quorum(at.members(server).electorate().difference(voters.0)),
+    ],
+    TakesOver(server, from) => [now!(at, Happening::Delivered(head) if (head.from, head.to, head.kind()) == (from, server, MessageKind::TimeoutNow))],
+    Leads(server, votes, voters, term) => [
+        has_won(at, server, term),
+        counts_votes(at, &format!("{votes} of {voters}"), server),
+    ],
+    LeadsJoint(server, votes, term) => [
+        has_won(at, server, term),
+        counts_votes(at, &english(&votes), server),
+    ],
+    LeadsToo(server, votes, voters, term) => [
+        has_won(at, server, term),
+        counts_votes(at, &format!("{votes} of {voters}"), server),
+        each(at.those(Server::is_leader).difference(server.into()), |other| !at.members(other).for_commits().is_quorum(at.reach(other))),
+    ],
+    RecordedVote(server, candidate, term) => [at.votes(candidate, term).contains(server)],
+    RecordedLeader(server, term) => [at.leads(server, term)],
+    RecordedAppend(server, index) => [at.server(server).log().last_index() == index],
+    RecordedRemoval(server, first) => [at.deleted(server).first().is_some_and(|entry| entry.0 == first)],
+    RecordedCommit(server, index) => [at.server(server).commit_index() == index],
+    StepsDown(server, term) => [has_stepped_down(at, server), at.term(server) == term],
+    LosesMajority(server) => [has_stepped_down(at, server), at.server(server).raft().check_quorum],
+
+    Appends(server, what) => [at.entries(&what).contains(&(at.server(server).log().last_index(), at.colour)), at.leads(server, at.colour)],
+    StaysOpen(entry, reach, voters) => [stays_open(at, &entry, |servers, members| counts(&format!("{reach} of {voters}"), servers, members))],
+    StaysOpenJoint(entry, needed, reach) => [stays_open(at, &entry, |servers, members| needs(&english(&needed), members) && servers.intersection(members.electorate()) == reach.0)],
+    Lost(entry, from, to) => [
+        !at.world.carries(from, to),
+        at.is_entry(&entry, |index, _| at.server(to).log().get(index) != at.server(from).log().get(index)),
+    ],
+    CommittedUnnoticed(entry) | OnQuorumUnnoticed(entry) => [at.is_entry(&entry, |index, term| at.was_on_quorum(index, term) && at.those(|server| server.commit_index() >= index).is_empty())],
+    Committed(entry, count, members) | CommittedWithEarlier(entry, count, members) => [
+        at.is_entry(&entry, |index, term| is_declared_now(at, index) && at.was_on_quorum(index, term)),
+        committers_members(at).any(|voters| needs(&format!("{count} of {members}"), voters)),
+    ],
+    CommittedByFew(entry, count, members) => [
+        !at.has_rafts_rules() || !at.run.monitor().is_safe(),
+        at.is_entry(&entry, |index, _| is_declared_now(at, index)),
+        committers_members(at).any(|voters| members == voters.electorate().len()),
+        at.is_entry(&entry, |index, _| committers_members(at).any(|voters| count == at.copies(committer(at), index).intersection(voters.electorate()).len())),
+    ],
+    CommittedJoint(entry, count) => [
+        at.is_entry(&entry, |index, _| is_declared_now(at, index)),
+        at.is_entry(&entry, |index, _| committers_members(at).any(|voters| counts(&english(&count), at.copies(committer(at), index), voters))),
+    ],
+    CommittedWith(entry, server, own) => [
+        at.is_entry(&entry, |index, term| is_declared_now(at, index) && term < own),
+        at.was_on_quorum(at.server(server).commit_index(), own),
+    ],
+    Snapshot(server) => [at.server(server).log().base().0 > at.log_before(server).base().0],
+    Removed(server, count) => [at.deleted(server).len() as u64 == count],
+    RemovedWrite(server, entry) => [at.is_entry(&entry, |index, term| at.deleted(server).contains(&(index, term)))],
+    RemovedAndSentAgain(server, what, _) => [at.entries(&what).iter().any(|&(index, term)| at.deleted(server).contains(&(index, term)) && !at.is_committed(index, term))],
+    Overwrites(server, writes) => [has_deleted(at, server, &writes)],
+    StepsDownAndOverwrites(server, term, writes) => [
+        has_deleted(at, server, &writes),
+        has_stepped_down(at, server),
+        at.term(server) == term,
+    ],
+    ErasedCommitted(server, index) | ErasedDeclared(server, index) => [
+        at.deleted(server).contains(&(index, at.colour)),
+        index <= at.last_committed(),
+    ],
+    CaughtUp(server, index) => [index == at.last_committed(), at.has_committed(server, index)],
+    GetsSnapshot(server, index) => [
+        at.server(server).log().base().0 == index,
+        now!(at, Happening::Delivered(head) if head.kind() == MessageKind::InstallSnapshot),
+    ],
+
+    Writes(_, what) | RequestsWrite(what) => [at.is_operation(&what, |record| record.asked == at.world.now())],
+    StartsRead(_, key) | RequestsRead(key) => [at.is_operation(&format!("read {key}"), |record| record.asked == at.world.now())],
+    Asks(_, what) | Requests(what) => [at.is_operation(&english(&what), |record| record.asked == at.world.now())],
+    Reads(_, key, value, server) | GetsValue(key, value, server) => [at.has_read(&key, &value, server)],
+    ReadsNothing(_, key, server) | GetsNoValue(key, server) => [at.has_read(&key, "", server)],
+    NoAnswer(server, what) => [at.is_operation(&english(&what), |record| record.outcome == Outcome::Pending && record.asked_of != Some(server))],
+    CrashedMeanwhile(server, what) | Refuses(server, what) => [
+        at.were(server, |before| !before.is_up()),
+        at.is_operation(&english(&what), |record| record.outcome == Outcome::Pending && record.direct.is_none()),
+    ],
+    OutcomeUnknown(_, what) | GetsNoReply(what) => [at.is_operation(&english(&what), |record| record.outcome == Outcome::Unknown && record.ended == Some(at.world.now()))],
+    WaitsForLeader(what) => [
+        at.world.leader().is_none(),
+        at.is_operation(&english(&what), |record| at.world.request_state(record.number) == Some(RequestState::WaitsForLeader)),
+    ],
+    WaitsAtPaused(what, server) => [
+        at.server(server).is_paused(),
+        at.is_operation(&english(&what), |record| record.asked_of == Some(server)),
+    ],
+    IsDown(server, what) => [at.is_down(server), at.is_operation(&english(&what), |record| record.direct == Some(server))],
+    NamesLeader(server, _, leader) => [leader != server, known_leader(at, server) == Some(leader)],
+    KnowsNoLeader(server, _) => [known_leader(at, server).is_none() || !at.has_rafts_rules()],
+    HandsOver(server, _, to) => [now!(at, Happening::Operation { step, .. } if step == OperationStep::Refused(server, Refusal::HandsOver { to }))],
+    CannotCommit(server, writes, reach) => [
+        wait_at(at, server, &writes),
+        counts(&english(&reach), at.reach(server), at.members(server)),
+        !can_commit(at, server, at.reach(server)),
+    ],
+    CannotStore(server, writes) => [wait_at(at, server, &writes), at.team(server) != at.reach(server), !can_commit(at, server, at.team(server))],
+    CannotRead(server, _, reach) => [
+        at.server(server).is_leader(),
+        counts(&english(&reach), at.reach(server), at.members(server)),
+        !can_commit(at, server, at.reach(server)),
+    ],
+    Retries(what, server) => [at.server(server).is_leader(), at.is_operation(&what, |record| record.outcome == Outcome::Pending)],
+    SavedOnce(what) => [
+        at.has_rafts_rules(),
+        at.is_operation(&what, |record| matches!(record.outcome, Outcome::Ok(_)) && record.tries > 1),
+    ],
+    SessionExpired(what) => [
+        at.is_operation(&what, |record| record.outcome == Outcome::Unknown),
+        now!(at, Happening::Operation { step: OperationStep::SessionExpired(_), .. }),
+    ],
+
+    LeaderCrashed(server) => [at.is_down(server), was_leader(at, server)],
+    Crashed(server, left, members) => [at.is_down(server), are_left(at, left, members, true), at.can_decide()],
+    CrashedTooMany(server, left, members) => [at.is_down(server), are_left(at, left, members, false), !at.can_decide()],
+    EnoughWork(server, count) => [
+        at.is_down(server),
+        at.can_decide(),
+        at.running().iter().any(|id| counts(&english(&count), at.team(id), at.members(id)) && is_majority(at.team(id), at.members(id))),
+    ],
+    TooFewWork(server, working, needed) => [
+        at.is_down(server),
+        !at.can_decide(),
+        needs(&english(&needed), newest_members(at)),
+        counts(&english(&working), largest_team(at), newest_members(at)),
+    ],
+    CrashedPlain(server) => [at.is_down(server)],
+    CrashedLast(_) => [at.those(Server::is_up).is_empty()],
+    CrashedBeforeSending(server, writes) => [
+        at.is_down(server),
+        each_write(at, &writes, |write| at.entries_of(write.number).iter().any(|&(index, term)| at.those(|other| other.log().covers(index, term)) == server.into()), |write| super::fates::attempts(at, write.number).len() == 1 && at.world.flights().all(|flight| flight.head().from != server)),
+    ],
+    Restarted(server) => [!at.is_down(server), !at.server(server).was_wiped() || at.term(server) > Term::ZERO || !at.has_rafts_rules()],
+    Paused(server) => [at.server(server).is_paused()],
+    Resumed(server) => [at.running().contains(server)],
+    DiskHangs(server) => [at.server(server).disk_hangs(), at.running().contains(server)],
+    DiskGoesOn(server) => [!at.server(server).disk_hangs()],
+    Isolated(server) => [is_apart(at, server.into())],
+    Partitioned(groups) => [groups.split(" | ").all(|group| is_apart(at, ids(group)))],
+    Cut(links) => [carry(at, &links, false)],
+    Mended(links) => [carry(at, &links, true)],
+    Healed => [is_whole(at)],
+    Chaos => [at.world.in_chaos()],
+    ChaosEnds => [!at.world.in_chaos(), is_whole(at), at.running() == at.all()],
+
+    Members(voters) => [leaders_members(at).any(|members| !members.is_joint() && members.voters() == ids(&english(&voters)))],
+    MembersJoint(needed) => [leaders_members(at).any(|members| members.is_joint() && needs(&english(&needed), members))],
+    Learners(voters, learners) => [leaders_members(at).any(|members| (members.voters(), members.learners()) == (ids(&english(&voters)), ids(&english(&learners))))],
+    GivesUp(server, learners) => [
+        at.server(server).is_leader(),
+        each(ids(&english(&learners)), |learner| !at.members(server).is_voter(learner)),
+    ],
+
+    DroppedAppend(from, to) => [
+        at.has_rafts_rules(),
+        is_dropped(at, from, to, |says| matches!(says, MessageSummary::AppendEntries { entries: 1.., .. })),
+    ],
+    DroppedHeartbeat(from, to) => [is_dropped(at, from, to, |says| matches!(says, MessageSummary::AppendEntries { entries: 0, .. }))],
+    DroppedReply(from, to) => [
+        at.has_rafts_rules(),
+        at.server(to).is_leader(),
+        is_dropped(at, from, to, |says| matches!(says, MessageSummary::AppendEntriesReply(_))),
+    ],
+    DroppedVote(from, to) => [is_dropped(at, from, to, |says| matches!(says, MessageSummary::RequestVote { .. } | MessageSummary::RequestVoteReply { .. }))],
+
+    Store(servers, count, index) => [
+        count == servers.0.len(),
+        // A heartbeat of the same hop may have deleted the entries again.
+        each(servers.0, |server| at.server(server).log().last_index() >= index
+            || at.has_change(RuleChange::TruncateOnHeartbeat) && at.were(server, |before| before.log().last_index() >= index)),
+    ],
+    Reject(servers, count, index) => [
+        count == servers.0.len(),
+        each(servers.0, |server| {
+            ever!(at, Happening::Rule(id, Rule::LogMismatch { prev_log_index, found: None, .. }) if id == server && prev_log_index == index)
+        }),
+    ],
+    Learn(servers, count, index) => [count == servers.0.len(), each(servers.0, |server| at.server(server).commit_index() >= index)],
+    Commits(leader, index) => [at.has_rafts_rules(), each(leader.0, |leader| at.server(leader).commit_index() >= index)],
+    BacksUp(leader) => [now!(at, Happening::Rule(id, Rule::BackUp { .. }) if leader.0 == id.into())],
+    WaitsForOwnTerm(leader, index) => [each(leader.0, |leader| at.server(leader).log().term_at(index) < Some(at.term(leader)))],
+    Event(sentence) => [has_happened(at, &english(&sentence))],
+
     AsksInVain(server, term) => [
         at.reaches_too_few(server),
         now!(at, Happening::Rule(_, Rule::StartPreVote { .. })),
@@ -64,7 +278,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     CommitsInherited(leader, writes) => [
         now!(at, Happening::Rule(id, Rule::LeaderCommit { .. }) if id == leader),
         // The sentence about the commit itself may name the newest write.
-        super::headlines::each_write(
+        each_write(
             at,
             &writes,
             |write| at.entries_of(write.number).iter().any(|&(index, term)| term < at.term(leader) && at.is_committed(index, term)),
@@ -122,7 +336,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.entries(&write).iter().any(|&(index, _)| index < log.last_index() && session(index).is_some() && session(index) == session(log.last_index()))
     }],
     Overtaken(read, write, number) => [
-        headlines::line(&read.0, at).1.is_none(),
+        line(&read.0, at).1.is_none(),
         at.is_operation(&write, |record| matches!(record.outcome, Outcome::Ok(_))),
         reasons::reason(&Reason::Overlapped(write.clone(), number), at).1.is_none(),
     ],
@@ -198,7 +412,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         !(at.server(successor).is_leader() && at.term(successor) > at.term(leader)),
     ],
 
-    Campaigns(server, term) => [at.term(server) == term, now!(at, Happening::Rule(id, Rule::StartElection { .. }) if id == server)],
+    StartsElection(server, term) => [at.term(server) == term, now!(at, Happening::Rule(id, Rule::StartElection { .. }) if id == server)],
     Votes(voters, candidate, term) => [each(voters.0, |voter| {
         at.term(voter) >= term && ever!(at, Happening::Rule(id, Rule::GrantVote { to, .. }) if (id, to) == (voter, candidate))
     })],
@@ -212,7 +426,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         each(voters.0, |voter| has_refused(at, voter, candidate)),
         at.were(voters.0, |voter| voter.hard_state().voted_for == Some(voter.id())),
     ],
-    RefusesLog(voters, candidate) | Refuses(voters, candidate) => [each(voters.0, |voter| has_refused(at, voter, candidate))],
+    RefusesLog(voters, candidate) | RefusesVote(voters, candidate) => [each(voters.0, |voter| has_refused(at, voter, candidate))],
     HasVotes(candidate, votes, needed) => [
         at.candidates(at.term(candidate)).contains(candidate),
         is_share(&votes, votes_received(at, candidate), at.members(candidate)),
@@ -236,7 +450,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         matches!(happening, Happening::Delivered(head) if (head.from, head.to, head.says) == (voter, server, MessageSummary::RequestVoteReply { granted: true }))
     }).count()],
     LeadsOn(server, term) => [at.leads(server, term), !at.has_rafts_rules()],
-    StepsDown(server) => [has_stepped_down(at, server)],
+    StepsDownPlain(server) => [has_stepped_down(at, server)],
     CrashLeavesVoters(server, left, voters) => [
         at.is_down(server),
         at.can_decide(),
@@ -333,7 +547,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         lab_clients::was_cut_off(at, server, request),
         lab_clients::has_lost(at, request, |leg| leg.server() == Some(server)),
     ],
-    Retries(client, _, request) => [
+    ClientRetries(client, _, request) => [
         lab_clients::is_of(at, client, request),
         now!(at, Happening::Operation { number, step: OperationStep::Retried } if number == request),
     ],
@@ -343,7 +557,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     ],
     AlreadySaved(server, write, request) => [at.is_operation(&write, |record| record.number == request && record.tries > 1 && record.answered_by == Some(server))],
     Fails(what, request) => [at.is_operation(&english(&what), |record| record.number == request && matches!(record.outcome, Outcome::Failed(_)))],
-    GetsNoReply(_, what, request) => [at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Unknown)],
+    EndsWithoutReply(_, what, request) => [at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Unknown)],
     Mismatches(_, what, key, request) => [at.is_operation(&english(&what), |record| {
         record.number == request && **record.operation.key() == key && matches!(record.outcome, Outcome::Failed(OperationFailure::Mismatch(_)))
     })],
