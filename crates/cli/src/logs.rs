@@ -5,13 +5,11 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use flotilla_exam::proof::{self, Repair};
-use flotilla_exam::{
-    Answers, Claim, EntryId, Fate, Logs, Possibility, QualifiedReading, Reading, ReadingError,
-};
+use flotilla_exam::{Answers, Claim, EntryId, Fate, Logs, Possibility, Reading, ReadingError};
 use flotilla_raft::{NodeId, Term};
 use flotilla_simulator::scenario::{self, MAX_FILE_BYTES};
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use serde_json::{Value, json};
 
 use super::files;
@@ -53,13 +51,13 @@ fn names_file(argument: &str) -> bool {
     files::is_standard(path) || is_name || (has_ending && !argument.contains(' '))
 }
 
-fn read(arguments: &[String]) -> Result<QualifiedReading, String> {
+fn read(arguments: &[String]) -> Result<Reading, String> {
     let text = match arguments {
         [only] if names_file(only) => files::text(Path::new(only), MAX_FILE_BYTES)?,
         [only] if only.trim().is_empty() => "empty".to_owned(),
         all => all.join(" / "),
     };
-    Reading::with_doubts(&text).map_err(|error| complaint(&error, text.trim().contains('\n')))
+    Reading::of(&text).map_err(|error| complaint(&error, text.trim().contains('\n')))
 }
 
 /// Finds a server by its name in the question, or else by its id.
@@ -71,13 +69,13 @@ fn server(logs: &Logs, name: &str) -> Result<NodeId, String> {
     named
         .or_else(|| ids.clone().find(|id| id.to_string() == name))
         .ok_or_else(|| {
-            let names = joined(ids.map(|id| logs.name(id)), ", ");
+            let names = join(ids.map(|id| logs.name(id)), ", ");
             format!("flotilla: there is no server {name:?}; choose one of {names}")
         })
 }
 
 /// Reads the logs, applies `--down`, and does the repair if there is one.
-fn question(arguments: &LogsArguments) -> Result<(QualifiedReading, Option<Repair>), String> {
+fn question(arguments: &LogsArguments) -> Result<(Reading, Option<Repair>), String> {
     let mut reading = read(&arguments.logs)?;
     let mut down = reading.logs.down();
     for name in &arguments.down {
@@ -101,13 +99,13 @@ fn question(arguments: &LogsArguments) -> Result<(QualifiedReading, Option<Repai
 
 /// A question is followed by the argument for each reading.
 fn complaint(error: &ReadingError, has_lines: bool) -> String {
-    let place = match error.unreadable.line {
+    let place = match error.line {
         Some(line) if has_lines => format!("line {line}: "),
         _ => String::new(),
     };
     let mut text = format!("flotilla: {place}{}", error.say(LANG));
-    for choice in error.choices(LANG) {
-        let logs = joined(choice.text.lines().filter(|line| !line.is_empty()), " / ");
+    for choice in error.offers(LANG) {
+        let logs = join(choice.text.lines().filter(|line| !line.is_empty()), " / ");
         text += &format!("\n  {}: \"{logs}\"", choice.label);
         if let Some(drops) = choice.drops {
             text += &format!("\n    {drops}");
@@ -116,8 +114,8 @@ fn complaint(error: &ReadingError, has_lines: bool) -> String {
     text
 }
 
-fn as_json(reading: &QualifiedReading, answers: &Answers, repair: Option<&Repair>) -> Value {
-    let QualifiedReading {
+fn as_json(reading: &Reading, answers: &Answers, repair: Option<&Repair>) -> Value {
+    let Reading {
         logs,
         notes,
         premise,
@@ -175,10 +173,10 @@ fn shown<'a>(logs: &Logs, log: &'a [Term]) -> &'a [Term] {
 }
 
 /// The logs as they were read, and what became of the rest of the text.
-fn reading_as_text(reading: &QualifiedReading) -> String {
+fn reading_as_text(reading: &Reading) -> String {
     let logs = &reading.logs;
     let notes = reading.other_notes().map(|note| note.say(LANG));
-    let notes = joined(notes.chain(logs.say_ids(LANG)), "\n");
+    let notes = join(notes.chain(logs.say_ids(LANG)), "\n");
 
     let mut text = format!("{logs}\n\n{notes}").trim_end().to_owned();
     if let Some(premise) = &reading.premise {
@@ -201,10 +199,10 @@ fn repair_as_text(logs: &Logs, repair: &Repair) -> String {
         [
             step.prev_log_index.to_string(),
             step.prev_log_term.to_string(),
-            format!("[{}]", joined(&step.entries, " ")),
+            format!("[{}]", join(&step.entries, " ")),
             step.success.to_string(),
             step.next_index.to_string(),
-            format!("[{}]", joined(shown(logs, &step.log), " ")),
+            format!("[{}]", join(shown(logs, &step.log), " ")),
         ]
     }));
 
@@ -214,12 +212,12 @@ fn repair_as_text(logs: &Logs, repair: &Repair) -> String {
             .iter()
             .enumerate()
             .map(|(column, cell)| format!("  {cell:0$}", width(column)));
-        joined(cells, "").trim_end().to_owned()
+        join(cells, "").trim_end().to_owned()
     });
-    format!("{}\n{}", repair.summary, joined(lines, "\n"))
+    format!("{}\n{}", repair.summary, join(lines, "\n"))
 }
 
-fn answers_as_text(reading: &QualifiedReading, answers: &Answers) -> String {
+fn answers_as_text(reading: &Reading, answers: &Answers) -> String {
     let logs = &reading.logs;
     let mut lines = vec![logs.say_cluster(LANG)];
     lines.push(format!(
@@ -251,7 +249,7 @@ fn answers_as_text(reading: &QualifiedReading, answers: &Answers) -> String {
         let groups = answers.fate_groups();
         lines.extend(groups.iter().map(|group| format!("  {}", group.say(LANG))));
     }
-    joined(lines, "\n")
+    join(lines, "\n")
 }
 
 /// Each "can" of the answers, with the name of its file.
@@ -355,7 +353,7 @@ pub fn answer(arguments: &LogsArguments) -> io::Result<u8> {
         format!(
             "{}\n\n{}",
             reading_as_text(&reading),
-            logs.with_names(&joined(parts, "\n\n"))
+            logs.with_names(&join(parts, "\n\n"))
         )
     };
     writeln!(io::stdout(), "{text}")?;

@@ -16,10 +16,10 @@ pub use exercise::{
 use flotilla_logs::fate_groups;
 pub use flotilla_logs::{
     ChoiceLabel, Claim, Correction, Election, EntryId, EntryVerdict, Fate, FateGroup, History,
-    Impossibility, Logs, LogsProblem, LostElection, MAX_ENTRIES, MAX_SERVERS, Possibility, Reading,
-    ReadingChoice, ReadingNote, RefusedVote, TermHistory, Unreadable, fates, read_log, witness,
+    Impossibility, Logs, LogsProblem, LostElection, MAX_ENTRIES, MAX_SERVERS, OfferedReading,
+    Possibility, Reading, ReadingChoice, ReadingError, ReadingNote, ReadingPremise, RefusedVote,
+    TermHistory, fates, read_log, witness,
 };
-pub use flotilla_logs::{OfferedReading, QualifiedReading, ReadingError, ReadingPremise};
 use flotilla_raft::NodeSet;
 pub use flotilla_simulator::scenario::StartFlaw;
 use flotilla_text::i18n::{Lang, list_with_and, paragraph, say};

@@ -10,7 +10,7 @@ mod usual;
 
 use director::Director;
 use flotilla_raft::{LogIndex, NodeId, Term};
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::{
     Advance, ByNode, ExpectedLeader, ExpectedRole, Fact, Run, Scenario,
 };
@@ -93,8 +93,8 @@ pub fn story(proof: &Scenario, claim: Option<Claim>, lang: Lang) -> Vec<String> 
         if let Some(leader) = run.world().leader()
             && let Some(won) = run.witness().election(leader)
             && won.term > last_won_term
-            && let Some(votes) = run.witness().counted_votes(leader)
         {
+            let votes = won.votes;
             last_won_term = won.term;
             story.push(say!(
                 lang,

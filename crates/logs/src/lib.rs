@@ -30,13 +30,12 @@ pub use impossibility::{Impossibility, LostElection};
 pub use logs::{EntryId, Logs};
 pub use past::Possibility;
 pub use read::{
-    ChoiceLabel, Correction, LogsProblem, MAX_ENTRIES, MAX_SERVERS, Reading, ReadingChoice,
-    ReadingNote, Unreadable, read_log,
+    ChoiceLabel, Correction, LogsProblem, MAX_ENTRIES, MAX_SERVERS, OfferedReading, Reading,
+    ReadingChoice, ReadingError, ReadingNote, ReadingPremise, read_log,
 };
 pub use {
     fates::groups as fate_groups,
     impossibility::contradiction,
     logs::{rank, shared_len},
     past::term_without_leader,
-    read::{OfferedReading, QualifiedReading, ReadingError, ReadingPremise},
 };

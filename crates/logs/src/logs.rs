@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, list, list_with_and, paragraph, say};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 /// By Log Matching, an index and a term identify an entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -193,7 +193,7 @@ impl Logs {
             lang,
             /// `ranking` is such as "S3 > S1 = S2".
             "From the most up-to-date log to the least: {ranking}.",
-            ranking = joined(equals.map(|equals| joined(equals, " = ")), " > ")
+            ranking = join(equals.map(|equals| join(equals, " = ")), " > ")
         )
     }
 

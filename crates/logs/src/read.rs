@@ -51,9 +51,7 @@ pub use self::edit::Correction;
 use self::lone_values::RivalServers;
 pub use self::note::ReadingNote;
 pub use self::premise::ReadingPremise;
-pub use self::problem::{
-    ChoiceLabel, LogsProblem, OfferedReading, ReadingChoice, ReadingError, Unreadable,
-};
+pub use self::problem::{ChoiceLabel, LogsProblem, OfferedReading, ReadingChoice, ReadingError};
 use self::row::TypedRow;
 use self::style::RowStyle;
 use self::table::TypedTable;
@@ -73,10 +71,12 @@ const MAX_TEXT_BYTES: usize = 10_000;
 const MAX_LINES: usize = 200;
 
 /// The logs in a text, and what became of the rest of it.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, Debug)]
 pub struct Reading {
     pub logs: Logs,
     pub notes: Vec<ReadingNote>,
+    /// `None` if the logs say all that the text says, apart from roles.
+    pub premise: Option<ReadingPremise>,
 }
 
 impl Reading {
@@ -84,22 +84,22 @@ impl Reading {
     ///
     /// # Errors
     /// If the text has no reading, has several, or exceeds a limit.
-    pub fn of(text: &str) -> Result<Self, Unreadable> {
-        let QualifiedReading { logs, notes, .. } =
-            Self::with_doubts(text).map_err(|error| error.unreadable)?;
-        Ok(Self { logs, notes })
-    }
-
-    /// Like [`Self::of`], but a reading has its premise, and an error has its advice.
-    pub fn with_doubts(text: &str) -> Result<QualifiedReading, ReadingError> {
+    pub fn of(text: &str) -> Result<Self, ReadingError> {
         if text.len() > MAX_TEXT_BYTES {
-            return Err(Unreadable::from(LogsProblem::TooLong).into());
+            return Err(LogsProblem::TooLong.into());
         }
 
         Self::in_any_form(text).map_err(|error| output::offer_last_logs(text).unwrap_or(error))
     }
 
-    fn in_any_form(text: &str) -> Result<QualifiedReading, ReadingError> {
+    /// The notes that the premise does not replace.
+    pub fn other_notes(&self) -> impl Iterator<Item = &ReadingNote> {
+        self.notes
+            .iter()
+            .filter(|note| self.premise.is_none() || !note.leaves_out())
+    }
+
+    fn in_any_form(text: &str) -> Result<Self, ReadingError> {
         let lines = plain_lines(text, &mut |_| None);
         let Some(split) = clauses::split(text) else {
             return read_or_rewrite(lines, text);
@@ -129,11 +129,7 @@ impl Reading {
 }
 
 /// Reads the plain `lines`, if the `split` text may take a remark such as `X=1` for one more server.
-fn without_clauses(
-    split: &SplitClauses,
-    lines: Vec<PlainLine>,
-    text: &str,
-) -> Option<QualifiedReading> {
+fn without_clauses(split: &SplitClauses, lines: Vec<PlainLine>, text: &str) -> Option<Reading> {
     if split.values.is_empty() {
         return None;
     }
@@ -146,7 +142,7 @@ fn without_clauses(
 }
 
 /// Tries the later forms if the `lines` have no reading as they stand.
-fn read_or_rewrite(lines: Vec<PlainLine>, text: &str) -> Result<QualifiedReading, ReadingError> {
+fn read_or_rewrite(lines: Vec<PlainLine>, text: &str) -> Result<Reading, ReadingError> {
     let lines = named_lists::split_plain(lines);
     let error = match read_lines(lines.clone(), text) {
         Ok(reading) => return Ok(reading),
@@ -164,7 +160,7 @@ fn read_or_rewrite(lines: Vec<PlainLine>, text: &str) -> Result<QualifiedReading
 }
 
 /// Reads the plain `lines` of a `text`. The notes and errors quote the text.
-fn read_lines(lines: Vec<PlainLine>, text: &str) -> Result<QualifiedReading, ReadingError> {
+fn read_lines(lines: Vec<PlainLine>, text: &str) -> Result<Reading, ReadingError> {
     let mut table = TypedTable::new(Vec::new());
     let typed = typed_lines(text);
     read_table(lines, &mut table)
@@ -174,29 +170,11 @@ fn read_lines(lines: Vec<PlainLine>, text: &str) -> Result<QualifiedReading, Rea
     let logs = logs_of(&table);
     let notes = note::all(&table, &logs, &typed);
     let premise = ReadingPremise::of(&table, &logs, &typed);
-    Ok(QualifiedReading {
+    Ok(Reading {
         logs,
         notes,
         premise,
     })
-}
-
-/// Extends [`Reading`], whose fields are released.
-#[derive(Clone, Debug)]
-pub struct QualifiedReading {
-    pub logs: Logs,
-    pub notes: Vec<ReadingNote>,
-    /// `None` if the logs say all that the text says, apart from roles.
-    pub premise: Option<ReadingPremise>,
-}
-
-impl QualifiedReading {
-    /// The notes that the premise does not replace.
-    pub fn other_notes(&self) -> impl Iterator<Item = &ReadingNote> {
-        self.notes
-            .iter()
-            .filter(|note| self.premise.is_none() || !note.leaves_out())
-    }
 }
 
 /// Fills the table with one row for each server, in the typed order, and one number for each entry. After an error, the
@@ -210,7 +188,7 @@ fn read_table(lines: Vec<PlainLine>, table: &mut TypedTable) -> Result<(), Readi
     roles::leave_out_text(table);
     for row in &table.rows {
         if let Some(problem) = &row.problem {
-            return Err(problem.clone().at(row.line).into());
+            return Err(problem.clone().at(row.line));
         }
     }
     unknown_forms::check(table)?;
@@ -228,7 +206,7 @@ fn read_table(lines: Vec<PlainLine>, table: &mut TypedTable) -> Result<(), Readi
 }
 
 /// The steps after it is clear which numbers form the rows.
-fn finish(table: &mut TypedTable) -> Result<(), Unreadable> {
+fn finish(table: &mut TypedTable) -> Result<(), ReadingError> {
     if table.has_labels() {
         doubts::check_labelled(table)?;
     } else {
@@ -259,14 +237,14 @@ fn read_rows(
     }
     // Each column of a wide table may have become a line.
     if lines.len() > MAX_LINES {
-        return Err(Unreadable::from(LogsProblem::TooLong).into());
+        return Err(LogsProblem::TooLong.into());
     }
 
     ranges::check(&lines)?;
     Ok(RowStyle::of(&lines).read(&lines))
 }
 
-fn check_size(table: &TypedTable) -> Result<(), Unreadable> {
+fn check_size(table: &TypedTable) -> Result<(), ReadingError> {
     let left_out = table.notes.iter().find_map(|note| match note {
         ReadingNote::Line(line, text) => Some(LogsProblem::NotATerm(text.clone()).at(*line)),
         _ => None,
@@ -278,7 +256,7 @@ fn check_size(table: &TypedTable) -> Result<(), Unreadable> {
     }
 }
 
-fn check_indices(table: &TypedTable) -> Result<(), Unreadable> {
+fn check_indices(table: &TypedTable) -> Result<(), ReadingError> {
     for row in &table.rows {
         if row.has_ellipsis && !table.has_indices {
             return Err(LogsProblem::MissingHeading.at(row.line));
@@ -345,7 +323,7 @@ impl Logs {
     ///
     /// # Errors
     /// If the text has no reading, has several, or exceeds a limit.
-    pub fn read(text: &str) -> Result<Self, Unreadable> {
+    pub fn read(text: &str) -> Result<Self, ReadingError> {
         Reading::of(text).map(|reading| reading.logs)
     }
 }
@@ -391,7 +369,7 @@ pub fn read_log(text: &str) -> Result<Vec<Term>, LogsProblem> {
         return Err(LogsProblem::NotATerm(quote(word)));
     }
     if let Some(problem) = row.problem {
-        return Err(Unreadable::from(problem).quoting(text).problem);
+        return Err(*ReadingError::from(problem).quoting(text).problem);
     }
     if row.is_down || row.last.is_some() {
         return Err(LogsProblem::NotATerm(quote(text)));

@@ -6,7 +6,7 @@ use flotilla_raft::{
 };
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_text::i18n::{Lang, say};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::{ExerciseSubject, Mistake};
 use crate::Logs;
@@ -123,7 +123,7 @@ impl Request {
             self.term,
             self.prev_log_index,
             self.prev_log_term,
-            joined(&self.entries, ", ")
+            join(&self.entries, ", ")
         );
         say!(
             lang,
@@ -230,7 +230,7 @@ impl Request {
 
     fn say_log(&self, outcome: &RequestOutcome, lang: Lang) -> String {
         let follower = self.follower;
-        let log = joined(&outcome.log, ", ");
+        let log = join(&outcome.log, ", ");
         match outcome.case {
             Case::StaleTerm | Case::TooShort | Case::OtherTerm => say!(
                 lang,

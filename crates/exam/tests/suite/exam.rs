@@ -13,7 +13,7 @@ use flotilla_exam::{
 use flotilla_raft::{LogIndex, Span, Term, Time};
 use flotilla_simulator::scenario::{Run, parse, write};
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 fn read(text: &str) -> Logs {
     Logs::read(text).unwrap_or_else(|error| panic!("{text:?}: {error:?}"))
@@ -72,7 +72,7 @@ fn replay_fates(logs: &Logs) {
 
 fn entries(answers: &Answers, fate: Fate) -> String {
     let entries = answers.entries.iter().filter(|it| it.fate == fate);
-    joined(
+    join(
         entries.map(|it| format!("{}.{}", it.entry.index, it.entry.term)),
         " ",
     )

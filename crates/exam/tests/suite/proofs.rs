@@ -47,7 +47,7 @@ fn final_logs(run: &Run) -> Vec<Vec<Term>> {
 fn narration(proof: Scenario) -> Vec<String> {
     let (mut run, mut lines) = (run_of(proof.into()), Vec::new());
     while run.advance(FOREVER) != Advance::Idle {
-        lines.push(run.narration().line.to_string());
+        lines.push(run.narration().sentence.to_string());
     }
     lines.dedup();
     lines

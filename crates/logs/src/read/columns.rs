@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::grid::{Cells, Grid, are_servers, count, is_numeric};
 use super::label::{family, label_number};
 use super::note::ReadingNote;
 use super::pieces::number;
-use super::problem::{ChoiceLabel, LogsProblem, ReadingChoice, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingChoice, ReadingError};
 use super::row::counts_up;
 use super::text::{PlainLine, is_blank, quote};
 use super::words;
@@ -21,7 +21,7 @@ type Arranged = Result<Vec<PlainLine>, (LogsProblem, ColumnChoices)>;
 pub(super) fn arrange(
     lines: &mut Vec<PlainLine>,
     notes: &mut Vec<ReadingNote>,
-) -> Result<(), Unreadable> {
+) -> Result<(), ReadingError> {
     let mut non_blank = lines.clone();
     non_blank.retain(|line| !is_blank(&line.text));
     let Some((table, arranged)) = first_table(&non_blank, notes)? else {
@@ -41,13 +41,12 @@ pub(super) fn arrange(
         Err((question, readings)) => {
             let mut choices = Vec::new();
             for (label, lines) in readings {
-                let text = joined(whole(lines).iter().map(|line| line.text.trim()), "\n");
+                let text = join(whole(lines).iter().map(|line| line.text.trim()), "\n");
                 choices.push(ReadingChoice { label, text });
             }
-            Err(Unreadable {
-                choices,
-                ..question.at(non_blank[table.start].number)
-            })
+            Err(question
+                .at(non_blank[table.start].number)
+                .with_choices(choices))
         }
     }
 }
@@ -55,7 +54,7 @@ pub(super) fn arrange(
 fn first_table(
     lines: &[PlainLine],
     notes: &mut Vec<ReadingNote>,
-) -> Result<Option<(Range<usize>, Arranged)>, Unreadable> {
+) -> Result<Option<(Range<usize>, Arranged)>, ReadingError> {
     for start in 0..lines.len() {
         if let Some(grid) = Grid::with_heading(&lines[start..])? {
             let end = start + 1 + grid.body.len();
@@ -77,10 +76,7 @@ fn without_heading(grid: &Grid) -> Option<Arranged> {
         [log] if grid.column(0).all(|name| count(name) <= 1) => {
             let readings = vec![
                 (ChoiceLabel::OnlyLogColumn, logs(grid, &[log])),
-                (
-                    ChoiceLabel::Entries,
-                    grid.lines(&|cells| joined(cells, " ")),
-                ),
+                (ChoiceLabel::Entries, grid.lines(&|cells| join(cells, " "))),
             ];
             has_other_numbers.then_some(Err((LogsProblem::ExtraColumn, readings)))
         }
@@ -181,7 +177,7 @@ fn by_rows(grid: &Grid, notes: &mut Vec<ReadingNote>) -> Arranged {
     }
 
     note_others(grid, &numeric, notes);
-    let headings = joined(numeric.iter().map(|&at| &grid.heading[at]), ", ");
+    let headings = join(numeric.iter().map(|&at| &grid.heading[at]), ", ");
     Err((
         LogsProblem::WhichColumn(quote(&headings)),
         readings(grid, &numeric),
@@ -206,7 +202,7 @@ fn under_indices(grid: &Grid, indexed: &[usize], notes: &mut Vec<ReadingNote>) -
     let lines = |indices: &[u64], columns: &[usize]| {
         let heading = PlainLine {
             number: grid.line,
-            text: format!("index: {}", joined(indices, " ")),
+            text: format!("index: {}", join(indices, " ")),
         };
         [vec![heading], logs(grid, columns)].concat()
     };
@@ -263,7 +259,7 @@ fn note_others(grid: &Grid, used: &[usize], notes: &mut Vec<ReadingNote>) {
             .column(at)
             .any(|cell| !cell.is_empty() && !words::is_down(cell));
         if says_more && !used.contains(&at) {
-            let cells = joined(grid.column(at), " ");
+            let cells = join(grid.column(at), " ");
             let name = if heading.is_empty() { &cells } else { heading };
             notes.push(ReadingNote::Column(quote(name)));
         }

@@ -4,7 +4,7 @@
 use flotilla_text::i18n::{Translated, list, say};
 
 use super::pieces::{Shape, TypedEntry, number};
-use super::problem::{AddedProblem, ChoiceLabel, LogsProblem, ReadingError, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::row::TypedRow;
 use super::table::TypedTable;
 use super::text::quote;
@@ -56,12 +56,9 @@ pub(super) fn check(table: &TypedTable) -> Result<(), ReadingError> {
     let [first, second] = lookalikes.quotes();
     let index = table.first_index + lookalikes.position as u64;
     let term = row.entries[lookalikes.position].numbers[0];
-    let nearest = Unreadable {
-        choices: vec![only_terms.choice(ChoiceLabel::Terms)],
-        ..LogsProblem::NotATerm(second.clone()).at(row.line)
-    };
-    let question = AddedProblem::TwoCommands(one, first, other, second, index, term, further);
-    Err(ReadingError::new(question, nearest))
+    let question = LogsProblem::TwoCommands(one, first, other, second, index, term, further);
+    let choices = vec![only_terms.choice(ChoiceLabel::SameCommand)];
+    Err(question.at(row.line).with_choices(choices))
 }
 
 /// The commands that need no note, because the logs agree on them. A number may have been meant as an index, so it

@@ -1,11 +1,11 @@
 //! Asks about the rows that are neither clearly logs nor clearly text.
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::label::Family;
 use super::note::ReadingNote;
 use super::pieces::{Shape, named_number};
-use super::problem::{ChoiceLabel, LogsProblem, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::roles::{LabelRole, Survey};
 use super::row::TypedRow;
 use super::table::{Rewrite, TypedTable};
@@ -15,7 +15,7 @@ use super::words;
 const AS_LOG: Rewrite<'_> = (ChoiceLabel::Log, &TypedTable::name_rows);
 
 /// Asks about rows without a name, and about names that are unlike the others.
-pub(super) fn check_labelled(table: &mut TypedTable) -> Result<(), Unreadable> {
+pub(super) fn check_labelled(table: &mut TypedTable) -> Result<(), ReadingError> {
     let survey = Survey::of(&table.rows);
     let logs = || table.rows.iter().filter(|row| !row.entries.is_empty());
 
@@ -77,7 +77,7 @@ fn may_be_no_server(table: &TypedTable, place: usize) -> bool {
     !row.is_named_like_server() && (may_head || (is_alone && terms.len() == 1))
 }
 
-fn ask_about_row(table: &TypedTable, place: usize) -> Result<(), Unreadable> {
+fn ask_about_row(table: &TypedTable, place: usize) -> Result<(), ReadingError> {
     let row = &table.rows[place];
     let as_server = |table: &mut TypedTable| table.rows[place].has_brackets = true;
     let as_heading = |table: &mut TypedTable| table.remove_heading(place);
@@ -107,7 +107,7 @@ fn ask_about_row(table: &TypedTable, place: usize) -> Result<(), Unreadable> {
 }
 
 /// Asks about blank lines.
-pub(super) fn check_unlabelled(table: &TypedTable) -> Result<(), Unreadable> {
+pub(super) fn check_unlabelled(table: &TypedTable) -> Result<(), ReadingError> {
     if table.is_one_line() {
         return Ok(());
     }
@@ -124,12 +124,12 @@ pub(super) fn check_unlabelled(table: &TypedTable) -> Result<(), Unreadable> {
     Ok(())
 }
 
-pub(super) fn check_strays(table: &TypedTable) -> Result<(), Unreadable> {
+pub(super) fn check_strays(table: &TypedTable) -> Result<(), ReadingError> {
     let Some(row) = table.rows.iter().find(|row| row.with_strays.is_some()) else {
         return Ok(());
     };
 
-    let kept = joined(row.entries.iter().map(|entry| &entry.typed), " ");
+    let kept = join(row.entries.iter().map(|entry| &entry.typed), " ");
     table.ask(
         LogsProblem::StrayNumbers(quote(&kept)).at(row.line),
         &[
@@ -153,7 +153,7 @@ fn take_strays_as_entries(row: &mut TypedRow) {
 }
 
 /// Refuses a text whose entries have only indices or commands, such as `[index 0, command 0]`.
-pub(super) fn check_terms_exist(table: &TypedTable) -> Result<(), Unreadable> {
+pub(super) fn check_terms_exist(table: &TypedTable) -> Result<(), ReadingError> {
     let without_terms = table.rows.iter().find(|row| {
         let pairs = row.ignored.iter().filter(|remark| is_key_and_value(remark));
         let has_only_pairs = !row.has_log() && !row.is_down && pairs.count() > 1;
@@ -187,7 +187,7 @@ fn may_have_term(row: &TypedRow) -> bool {
 }
 
 /// Refuses a row whose ignored text may say that the log is longer than its entries.
-pub(super) fn check_ends(table: &TypedTable) -> Result<(), Unreadable> {
+pub(super) fn check_ends(table: &TypedTable) -> Result<(), ReadingError> {
     let has_only_ends = table.rows.iter().all(|row| row.entries.len() <= 1);
     for row in table.rows.iter().filter(|row| !row.entries.is_empty()) {
         let mut fields = row.ignored.iter().filter_map(|remark| named_number(remark));
@@ -221,13 +221,13 @@ fn may_be_last_entry(row: &TypedRow, table: &TypedTable) -> bool {
     is_id || row.ignored.iter().any(|remark| words::is_log_end(remark))
 }
 
-pub(super) fn check_words(table: &TypedTable) -> Result<(), Unreadable> {
+pub(super) fn check_words(table: &TypedTable) -> Result<(), ReadingError> {
     let Some(place) = table.rows.iter().position(TypedRow::has_only_words) else {
         return Ok(());
     };
     let row = &table.rows[place];
     table.ask(
-        LogsProblem::WordsForLog(quote(&joined(&row.ignored, " "))).at(row.line),
+        LogsProblem::WordsForLog(quote(&join(&row.ignored, " "))).at(row.line),
         &[
             (ChoiceLabel::EmptyLog, &|table| {
                 table.rows[place].says_empty = true

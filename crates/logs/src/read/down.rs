@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::label::{Family, family};
 use super::note::ReadingNote;
-use super::problem::{ChoiceLabel, LogsProblem, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::roles::Survey;
 use super::row::TypedRow;
 use super::shared_rows::spell_out_ranges;
@@ -22,7 +22,7 @@ enum SentenceWord {
     Other,
 }
 
-pub(super) fn apply(table: &mut TypedTable) -> Result<(), Unreadable> {
+pub(super) fn apply(table: &mut TypedTable) -> Result<(), ReadingError> {
     while !table.sentences.is_empty() {
         let TypedRow { line, text, .. } = table.sentences.remove(0);
         if words::is_down(&text)
@@ -39,7 +39,7 @@ pub(super) fn apply(table: &mut TypedTable) -> Result<(), Unreadable> {
         let says_more = words.contains(&SentenceWord::Other)
             || text.contains('?')
             || has_unread_range(&sentence, &words);
-        // Released versions answered a text with "fora do ar" in a longer sentence, so it gets no question.
+        // Stored links have "fora do ar" in a longer sentence, and must open without a question.
         if names.is_empty() || (says_more && !words::mentions_down(&text)) {
             table.notes.push(ReadingNote::Line(line, quote(&text)));
         } else if says_more {
@@ -48,7 +48,7 @@ pub(super) fn apply(table: &mut TypedTable) -> Result<(), Unreadable> {
             mark(table, &names, line);
             table
                 .notes
-                .push(ReadingNote::Down(line, joined(&names, ", ")));
+                .push(ReadingNote::Down(line, join(&names, ", ")));
         }
     }
 
@@ -75,9 +75,9 @@ fn has_unread_range(sentence: &str, classes: &[SentenceWord]) -> bool {
     })
 }
 
-fn ask(table: &TypedTable, names: &[String], line: usize) -> Result<(), Unreadable> {
+fn ask(table: &TypedTable, names: &[String], line: usize) -> Result<(), ReadingError> {
     table.ask(
-        LogsProblem::MayBeDown(joined(names, ", ")).at(line),
+        LogsProblem::MayBeDown(join(names, ", ")).at(line),
         &[
             (ChoiceLabel::MarkDown, &|table| mark(table, names, line)),
             (ChoiceLabel::IgnoreDown, &|_| {}),

@@ -2,7 +2,7 @@
 
 use super::label::family;
 use super::pieces::{number, tokens};
-use super::problem::{LogsProblem, Unreadable};
+use super::problem::{LogsProblem, ReadingError};
 use super::row::TypedRow;
 use super::style::RowStyle;
 use super::text::PlainLine;
@@ -114,7 +114,7 @@ impl Grid {
     }
 
     /// Returns the table if the first line has words above columns of numbers.
-    pub fn with_heading(lines: &[PlainLine]) -> Result<Option<Self>, Unreadable> {
+    pub fn with_heading(lines: &[PlainLine]) -> Result<Option<Self>, ReadingError> {
         let PlainLine { number: line, text } = &lines[0];
         let mut separators = ["|", ",", ";", "  "].into_iter();
         let separator = separators

@@ -1,13 +1,13 @@
 //! Finds the rows that give the indices.
 
-use super::problem::{ChoiceLabel, LogsProblem, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::roles::{LabelRole, Survey};
 use super::row::TypedRow;
 use super::table::TypedTable;
 use super::words;
 
 /// Takes the rows whose label or remark says that they are indices. Each log may have its own.
-pub(super) fn take_named(table: &mut TypedTable) -> Result<(), Unreadable> {
+pub(super) fn take_named(table: &mut TypedTable) -> Result<(), ReadingError> {
     while let Some(place) = table.rows.iter().position(is_named) {
         let heading = &table.rows[place];
         // Only an empty column, or one with words, may lack its index.
@@ -46,7 +46,7 @@ fn is_named(row: &TypedRow) -> bool {
 }
 
 /// Takes a first row that counts up if its label is unlike the others, and asks if the labels do not decide.
-pub(super) fn take_first_row(table: &mut TypedTable) -> Result<(), Unreadable> {
+pub(super) fn take_first_row(table: &mut TypedTable) -> Result<(), ReadingError> {
     let [first, others @ ..] = &table.rows[..] else {
         return Ok(());
     };
@@ -95,7 +95,7 @@ pub(super) fn take_first_row(table: &mut TypedTable) -> Result<(), Unreadable> {
 }
 
 /// Refuses a log that leaves a column under the heading empty.
-fn take(table: &mut TypedTable, place: usize) -> Result<(), Unreadable> {
+fn take(table: &mut TypedTable, place: usize) -> Result<(), ReadingError> {
     let heading = table.rows[place].clone();
     if lacks_beginning(&heading, table) {
         return Err(LogsProblem::HeadingHole.at(heading.line));

@@ -1,6 +1,6 @@
 //! Finds the label at the beginning of a line, and the family to which a label belongs.
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::pieces::{TextToken, number, tokens};
 use super::words;
@@ -65,7 +65,7 @@ pub(super) fn split_label(line: &str) -> Option<Labelled> {
     let text = keyword.unwrap_or(text);
     let (len, mark) = list_item(text).or_else(|| name(text))?;
     let label = text[..len].trim_matches(['(', ')', '*', ' ', '.', '\'']);
-    let label = joined(label.trim_end_matches("'s").split_whitespace(), " ");
+    let label = join(label.trim_end_matches("'s").split_whitespace(), " ");
     let is_label = label.starts_with(char::is_alphanumeric)
         && label.chars().count() <= MAX_LABEL_CHARS
         && !label.contains([

@@ -1,6 +1,6 @@
 //! Completes the names of the servers with the help of the other rows, and checks their numbers.
 
-use super::problem::{ChoiceLabel, LogsProblem, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::row::{TypedRow, counts_up};
 use super::style::RowStyle;
 use super::table::{Rewrite, TypedTable};
@@ -8,7 +8,7 @@ use super::text::quote;
 use super::{MAX_SERVERS, roles, words};
 
 /// Handles `Server 1 1 1 2`, where only the other lines show that the first number belongs to the name.
-pub(super) fn take_numbers(table: &mut TypedTable) -> Result<(), Unreadable> {
+pub(super) fn take_numbers(table: &mut TypedTable) -> Result<(), ReadingError> {
     let corner = table
         .rows
         .iter()
@@ -144,7 +144,7 @@ fn find_in_block(rows: &[TypedRow], test: &dyn Fn(&TypedRow) -> bool) -> Option<
 }
 
 /// Numbers count from 0 or 1. A gap may be a server that the text lacks.
-pub(super) fn check_numbering(table: &TypedTable) -> Result<(), Unreadable> {
+pub(super) fn check_numbering(table: &TypedTable) -> Result<(), ReadingError> {
     let numbers = server_numbers(table)?;
     let first = u64::from(!numbers.contains(&0));
     let last = numbers.iter().copied().fold(0, u64::max);
@@ -186,7 +186,7 @@ pub(super) fn server_without_row(table: &TypedTable, text: &str) -> Option<Strin
 }
 
 /// The numbers in the servers' names. Fails if a name or a number occurs twice.
-fn server_numbers(table: &TypedTable) -> Result<Vec<u64>, Unreadable> {
+fn server_numbers(table: &TypedTable) -> Result<Vec<u64>, ReadingError> {
     let mut numbers = Vec::new();
     for (place, row) in table.rows.iter().enumerate() {
         let is_same = |other: &TypedRow| row.family().is_some() && other.name() == row.name();

@@ -1,17 +1,17 @@
 //! Decides which numbers in the logs are the terms.
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::note::ReadingNote;
 use super::pieces::{Shape, TypedEntry};
-use super::problem::{ChoiceLabel, LogsProblem, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::row::{TypedRow, counts_up};
 use super::table::{Rewrite, TypedTable};
 use super::text::quote;
 use super::{indexed, words};
 
 /// Leaves one number in each entry: its term.
-pub(super) fn take_terms(table: &mut TypedTable) -> Result<(), Unreadable> {
+pub(super) fn take_terms(table: &mut TypedTable) -> Result<(), ReadingError> {
     take_placeholders(table);
     check_counting(table)?;
     take_single_groups(table)?;
@@ -56,7 +56,7 @@ pub(super) fn take_placeholders(table: &mut TypedTable) {
 }
 
 /// In `[1:x] [2:y] [3:z]` and in `[1][2][3] (term 2)`, the numbers may be indices.
-fn check_counting(table: &TypedTable) -> Result<(), Unreadable> {
+fn check_counting(table: &TypedTable) -> Result<(), ReadingError> {
     let mut remarks = table.rows.iter().flat_map(|row| &row.ignored);
     let has_term_beside = remarks.any(|remark| words::mentions_term(remark));
     let may_be_index = |entry: &TypedEntry| {
@@ -87,7 +87,7 @@ fn name_terms(table: &mut TypedTable) {
 }
 
 /// If no row has more than one group of numbers, a group can be a log, an entry, or the last entry of a longer log.
-fn take_single_groups(table: &mut TypedTable) -> Result<(), Unreadable> {
+fn take_single_groups(table: &mut TypedTable) -> Result<(), ReadingError> {
     let is_plain = |entry: &TypedEntry| entry.command.is_empty() && !entry.states_term();
     if table.rows.iter().any(|row| row.entries.len() > 1) || !entries(table).all(is_plain) {
         return Ok(());
@@ -153,7 +153,7 @@ pub(super) fn first_index(table: &TypedTable, place: usize) -> Option<u64> {
     (fits_heading && table.rows.iter().all(fits)).then_some(first)
 }
 
-fn take_pairs(table: &mut TypedTable) -> Result<(), Unreadable> {
+fn take_pairs(table: &mut TypedTable) -> Result<(), ReadingError> {
     let is_pair = |entry: &TypedEntry| entry.numbers.len() > 1;
     let last_pair = |row: &TypedRow| row.entries.iter().rfind(|entry| is_pair(entry)).cloned();
     let Some((pair, line)) = table
@@ -199,7 +199,7 @@ fn take_pairs(table: &mut TypedTable) -> Result<(), Unreadable> {
     if term == 0 && counts_commands(table, &pair) {
         table.change_rows(&|row| {
             for entry in &mut row.entries {
-                entry.command = joined(entry.numbers.split_off(1), " ");
+                entry.command = join(entry.numbers.split_off(1), " ");
             }
         });
     } else {
@@ -250,7 +250,7 @@ pub(super) fn keep_terms(table: &mut TypedTable, term: usize) {
 }
 
 /// Asks about logs that may lack their spaces, such as `112`.
-fn check_digits(table: &TypedTable) -> Result<(), Unreadable> {
+fn check_digits(table: &TypedTable) -> Result<(), ReadingError> {
     let Some(row) = table.rows.iter().find(|row| row.terms().first() > Some(&9)) else {
         return Ok(());
     };
@@ -280,11 +280,11 @@ fn may_be_digits(row: &TypedRow) -> bool {
 }
 
 fn split_into_digits(row: &mut TypedRow) {
-    let digits = joined(row.terms(), "");
+    let digits = join(row.terms(), "");
     row.set_terms(digits.bytes().map(|digit| u64::from(digit - b'0')));
 }
 
-fn check_zeros(table: &TypedTable) -> Result<(), Unreadable> {
+fn check_zeros(table: &TypedTable) -> Result<(), ReadingError> {
     if let Some(row) = table.rows.iter().find(|row| row.terms().contains(&0)) {
         table.ask(
             LogsProblem::TermZero.at(row.line),

@@ -1,11 +1,9 @@
 //! Asks about a program's output, which may show only some of the logs, or much besides them.
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::pieces::{NIL, tokens};
-use super::problem::{
-    AddedProblem, ChoiceLabel, LogsProblem, ReadingChoice, ReadingError, Unreadable,
-};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingChoice, ReadingError};
 use super::row::TypedRow;
 use super::table::TypedTable;
 use super::text::{is_blank, typed_lines};
@@ -23,7 +21,7 @@ pub(super) fn check_size(table: &TypedTable, typed: &[String]) -> Result<(), Rea
         return Ok(());
     }
 
-    let mut choices = vec![table.choice(ChoiceLabel::Renumber)];
+    let mut choices = vec![table.choice(ChoiceLabel::OnlyServer)];
     for size in SIZES {
         let mut larger = table.clone();
         let unknown = TypedRow {
@@ -32,14 +30,10 @@ pub(super) fn check_size(table: &TypedTable, typed: &[String]) -> Result<(), Rea
         };
         larger.rows.resize(size, unknown);
         larger.renumber();
-        choices.push(larger.choice(ChoiceLabel::AddDown));
+        choices.push(larger.choice(ChoiceLabel::OthersDown(size)));
     }
 
-    let nearest = Unreadable {
-        choices,
-        ..LogsProblem::Numbering.into()
-    };
-    Err(ReadingError::new(AddedProblem::OneLog, nearest))
+    Err(ReadingError::from(LogsProblem::OneLog).with_choices(choices))
 }
 
 /// For a text that cannot be read, offers its last lines with a field such as `log=[…]`. `None` unless most lines are others.
@@ -53,17 +47,13 @@ pub(super) fn offer_last_logs(text: &str) -> Option<ReadingError> {
         return None;
     }
 
-    let text = joined(block.iter().map(|(_, line)| line.trim()), "\n");
+    let text = join(block.iter().map(|(_, line)| line.trim()), "\n");
     Reading::of(&text).ok()?;
     let first = block[0].0;
     let last = block[block.len() - 1].0;
-    let label = ChoiceLabel::LeaveOutOthers;
-    let nearest = Unreadable {
-        choices: vec![ReadingChoice { label, text }],
-        ..LogsProblem::TooLong.into()
-    };
-    let question = AddedProblem::LogsAmongOutput(first, last);
-    Some(ReadingError::new(question, nearest))
+    let label = ChoiceLabel::OnlyLogs;
+    let question = ReadingError::from(LogsProblem::LogsAmongOutput(first, last));
+    Some(question.with_choices(vec![ReadingChoice { label, text }]))
 }
 
 fn shows_log(line: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Splits the text of a log into pieces: entries, gaps, and words that are something else.
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::problem::LogsProblem;
 use super::row::counts_up;
@@ -625,7 +625,7 @@ fn enclosed_entry(inside: &str) -> Option<TypedEntry> {
         }
     }
 
-    entry.command = joined(commands, ", ");
+    entry.command = join(commands, ", ");
     if entry.numbers.is_empty()
         && let Some((command, term)) = term_after_command(inside)
     {

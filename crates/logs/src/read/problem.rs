@@ -11,41 +11,24 @@ use super::{
 
 /// An error, or a question if it has choices.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Unreadable {
-    pub problem: LogsProblem,
+pub struct ReadingError {
+    pub problem: Box<LogsProblem>,
     /// From 1; `None` if the problem concerns the whole text.
     pub line: Option<usize>,
     pub choices: Vec<ReadingChoice>,
+    /// The pieces of the text that are neither names nor terms.
+    left_out: Vec<String>,
 }
 
-impl Unreadable {
-    /// Quotes the text as it was typed.
-    pub(super) fn quoting(mut self, text: &str) -> Self {
-        if let LogsProblem::NotATerm(word) = &mut self.problem {
-            *word = as_typed(word, text);
-        }
-        self
-    }
-}
-
-impl From<LogsProblem> for Unreadable {
+impl From<LogsProblem> for ReadingError {
     fn from(problem: LogsProblem) -> Self {
         Self {
-            problem,
+            problem: Box::new(problem),
             line: None,
             choices: Vec::new(),
+            left_out: Vec::new(),
         }
     }
-}
-
-/// Extends [`Unreadable`], whose problems and choices are released.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ReadingError {
-    /// For an added problem, this has the nearest released one.
-    pub unreadable: Unreadable,
-    added: Option<Box<AddedProblem>>,
-    /// The pieces of the text that are neither names nor terms.
-    left_out: Box<[String]>,
 }
 
 /// A [`ReadingChoice`] in words.
@@ -57,52 +40,42 @@ pub struct OfferedReading<'a> {
 }
 
 impl ReadingError {
-    pub(super) fn new(added: AddedProblem, nearest: Unreadable) -> Self {
-        Self {
-            added: Some(Box::new(added)),
-            ..nearest.into()
-        }
+    /// Makes the error a question with these answers.
+    pub(super) fn with_choices(self, choices: Vec<ReadingChoice>) -> Self {
+        Self { choices, ..self }
     }
 
     pub(super) const fn is_question(&self) -> bool {
-        !self.unreadable.choices.is_empty()
+        !self.choices.is_empty()
+    }
+
+    /// Quotes the text as it was typed.
+    pub(super) fn quoting(mut self, text: &str) -> Self {
+        if let LogsProblem::NotATerm(word) = &mut *self.problem {
+            *word = as_typed(word, text);
+        }
+        self
     }
 
     /// Completes the error from the `table` at which the reading of `text` stopped.
     pub(super) fn explained(mut self, table: &TypedTable, text: &str) -> Self {
         if self.is_question() {
-            self.left_out = note::left_out(table, &typed_lines(text), &[]).into();
+            self.left_out = note::left_out(table, &typed_lines(text), &[]);
         }
-        if self.added.is_none() {
-            self.added = better_advice(&self.unreadable, table, text).map(Box::new);
+        if let Some(problem) = better_advice(&self, table, text) {
+            *self.problem = problem;
         }
-        self.unreadable = self.unreadable.quoting(text);
-        self
+        self.quoting(text)
     }
 
     /// A refusal ends with an example of the form to type.
     pub fn say(&self, lang: Lang) -> String {
-        let problem = &self.unreadable.problem;
-        let mut sentences = vec![match &self.added {
-            Some(added) => added.say(lang),
-            None => problem.say(lang),
-        }];
-
-        let has_example = match self.added.as_deref() {
-            Some(added) => matches!(
-                added,
-                AddedProblem::TwoStarts(..)
-                    | AddedProblem::LastIndexTooHigh
-                    | AddedProblem::Range(_)
-                    | AddedProblem::StatusField(_)
-            ),
-            None => matches!(problem, LogsProblem::Empty | LogsProblem::BadLastEntry),
-        };
-        if !self.is_question() && !has_example {
+        let mut sentences = vec![self.problem.say(lang)];
+        if !self.is_question() && !self.problem.has_example() {
             sentences.push(say!(lang, "Type one line for each server, such as “S1: 1 1 2”. Keep any commands: “S1: (1,x) (1,y) (2,z)”."));
         }
 
-        if let Some(AddedProblem::TwoCommands(.., further)) = self.added.as_deref()
+        if let LogsProblem::TwoCommands(.., further) = &*self.problem
             && let pairs = further.get(lang)
             && !pairs.is_empty()
         {
@@ -111,19 +84,14 @@ impl ReadingError {
         paragraph(sentences, lang)
     }
 
-    pub fn choices(&self, lang: Lang) -> impl Iterator<Item = OfferedReading<'_>> {
-        self.unreadable.choices.iter().map(move |choice| {
-            let label = match &self.added {
-                Some(added) => added.label(choice, lang),
-                None => choice.label.say(lang),
-            };
-
+    pub fn offers(&self, lang: Lang) -> impl Iterator<Item = OfferedReading<'_>> {
+        self.choices.iter().map(move |choice| {
             let kept = spaced_words(&choice.text);
-            let mut dropped = self.left_out.to_vec();
+            let mut dropped = self.left_out.clone();
             dropped.retain(|piece| !kept.contains(&spaced_words(piece)));
             let quotes = quoted_list(&dropped, lang);
             OfferedReading {
-                label,
+                label: choice.label.say(lang),
                 text: &choice.text,
                 drops: (!dropped.is_empty()).then(|| say!(lang, "This drops {quotes}.", quotes)),
             }
@@ -136,10 +104,10 @@ fn spaced_words(text: &str) -> String {
     format!(" {} ", words::split(text).join(" "))
 }
 
-/// Replaces a released message that would not help with this text.
-fn better_advice(error: &Unreadable, table: &TypedTable, text: &str) -> Option<AddedProblem> {
-    if error.problem == LogsProblem::Numbering {
-        return names::server_without_row(table, text).map(AddedProblem::UnreadLog);
+/// A more exact problem, where the usual message would not help with this text.
+fn better_advice(error: &ReadingError, table: &TypedTable, text: &str) -> Option<LogsProblem> {
+    if *error.problem == LogsProblem::Numbering {
+        return names::server_without_row(table, text).map(LogsProblem::UnreadLog);
     }
 
     let rows = || table.rows.iter();
@@ -148,74 +116,12 @@ fn better_advice(error: &Unreadable, table: &TypedTable, text: &str) -> Option<A
         .filter_map(|row| row.last)
         .any(|(_, index)| index > MAX_LAST_INDEX);
 
-    if error.problem == LogsProblem::BadLastEntry && has_high_index {
-        Some(AddedProblem::LastIndexTooHigh)
-    } else if error.problem == LogsProblem::BadHeading && row.entries.len() == 1 {
-        Some(AddedProblem::LoneIndex)
+    if *error.problem == LogsProblem::BadLastEntry && has_high_index {
+        Some(LogsProblem::LastIndexTooHigh)
+    } else if *error.problem == LogsProblem::BadHeading && row.entries.len() == 1 {
+        Some(LogsProblem::LoneIndex)
     } else {
         None
-    }
-}
-
-impl From<Unreadable> for ReadingError {
-    fn from(unreadable: Unreadable) -> Self {
-        Self {
-            unreadable,
-            added: None,
-            left_out: Box::default(),
-        }
-    }
-}
-
-catalogue! {
-    /// `one` and `other` are servers.
-    pub(super) enum AddedProblem {
-        TwoCommands(one: String, first: String, other: String, second: String, index: u64, term: u64, _further: Translated):
-            "At index {index}, {one} stores “{first}” and {other} stores “{second}”, both from term {term}. If these are different commands, the logs violate Log Matching and cannot occur. Do they mean the same?";
-        TwoStarts(one: String, first: u64, other: String, second: u64):
-            "The entries of {one} seem to begin at index {first}, and those of {other} at index {second}. Type every log from the same index. To see who can win, the end of each log is enough: “S1: last term 3, last index 25”.";
-        CommandOrIndex(number: u64, entry: String):
-            "Is {number} in “{entry}” a command? If it is an index, the logs begin at different indices. Then type every log from the same index.";
-        LastIndexTooHigh:
-            "A last index is above the limit of {limit}. Subtract the same number from each last index; the same servers can win. For example, type “S1: last term 7, last index 25” for index 3000025.", limit = MAX_LAST_INDEX;
-        Range(range: String): "“{range}” seems to be a range of servers. List them instead, as in “S1, S2, S3: down” or “S1, S2, S3: 1 1 2”.";
-        OneLog: "This is the log of one server, but the answers depend on all logs. Add a line for each other server, or choose: how many servers are there?";
-        LogsAmongOutput(first: usize, last: usize): "Lines {first} to {last} show logs, and the other lines seem to tell of events. Should Flotilla read only these logs?";
-        LoneIndex: "This line seems to belong to a single entry, but Flotilla needs each whole log on one line.";
-        UnreadLog(server: String):
-            "Flotilla has found no log for {server}. If the text gives that log, type it on a line of its own, such as “S1: 1 1 2”. Otherwise, how should Flotilla number the servers?";
-        StatusField(name: String):
-            "“{name}” appears twice, so it seems to be a field of a status report. Type only the end of each server's log, such as “S1: last term 3, last index 80”.";
-        ListForEach(servers: String): "This line names {servers}, and has as many lists. Does each server have a list of its own?";
-        CommandOrCount(count: String):
-            "Is “{count}” a command? If it counts entries, type the term of each entry instead, such as “S1: 1 1 1 1 2 2”.";
-    }
-}
-
-impl AddedProblem {
-    /// The choice itself has only the nearest released label.
-    fn label(&self, choice: &ReadingChoice, lang: Lang) -> String {
-        match self {
-            Self::TwoCommands(..) => say!(lang, "They mean the same"),
-            Self::CommandOrIndex(..) | Self::CommandOrCount(_) => say!(lang, "It is a command"),
-            Self::ListForEach(_) if choice.label == ChoiceLabel::Log => {
-                say!(lang, "Yes, each list is one log")
-            }
-            Self::ListForEach(_) => say!(lang, "No, they have the same log"),
-            Self::OneLog if choice.label == ChoiceLabel::AddDown => say!(
-                lang,
-                "There are {count}, and the others are down",
-                count = choice.text.matches("(down): ?").count() + 1
-            ),
-            Self::OneLog => say!(lang, "There is only this one"),
-            Self::LogsAmongOutput(..) => say!(lang, "Read only these logs"),
-            Self::TwoStarts(..)
-            | Self::LastIndexTooHigh
-            | Self::Range(_)
-            | Self::LoneIndex
-            | Self::UnreadLog(_)
-            | Self::StatusField(_) => choice.label.say(lang),
-        }
     }
 }
 
@@ -278,20 +184,54 @@ catalogue! {
         IndicesOrLog(numbers: String): "Is “{numbers}” a heading of indices, or a log?";
         HeadingHole: "This heading has an empty cell above some entries. Give each column its index: index 1 2 3.";
         MissingTerms: "These entries have no terms, and every answer depends on them.";
+        /// `one` and `other` are servers, here and below.
+        TwoCommands(one: String, first: String, other: String, second: String, index: u64, term: u64, _further: Translated):
+            "At index {index}, {one} stores “{first}” and {other} stores “{second}”, both from term {term}. If these are different commands, the logs violate Log Matching and cannot occur. Do they mean the same?";
+        TwoStarts(one: String, first: u64, other: String, second: u64):
+            "The entries of {one} seem to begin at index {first}, and those of {other} at index {second}. Type every log from the same index. To see who can win, the end of each log is enough: “S1: last term 3, last index 25”.";
+        CommandOrIndex(number: u64, entry: String):
+            "Is {number} in “{entry}” a command? If it is an index, the logs begin at different indices. Then type every log from the same index.";
+        LastIndexTooHigh:
+            "A last index is above the limit of {limit}. Subtract the same number from each last index; the same servers can win. For example, type “S1: last term 7, last index 25” for index 3000025.", limit = MAX_LAST_INDEX;
+        Range(range: String): "“{range}” seems to be a range of servers. List them instead, as in “S1, S2, S3: down” or “S1, S2, S3: 1 1 2”.";
+        OneLog: "This is the log of one server, but the answers depend on all logs. Add a line for each other server, or choose: how many servers are there?";
+        LogsAmongOutput(first: usize, last: usize): "Lines {first} to {last} show logs, and the other lines seem to tell of events. Should Flotilla read only these logs?";
+        LoneIndex: "This line seems to belong to a single entry, but Flotilla needs each whole log on one line.";
+        UnreadLog(server: String):
+            "Flotilla has found no log for {server}. If the text gives that log, type it on a line of its own, such as “S1: 1 1 2”. Otherwise, how should Flotilla number the servers?";
+        StatusField(name: String):
+            "“{name}” appears twice, so it seems to be a field of a status report. Type only the end of each server's log, such as “S1: last term 3, last index 80”.";
+        ListForEach(servers: String): "This line names {servers}, and has as many lists. Does each server have a list of its own?";
+        CommandOrCount(count: String):
+            "Is “{count}” a command? If it counts entries, type the term of each entry instead, such as “S1: 1 1 1 1 2 2”.";
     }
 }
 
 impl LogsProblem {
-    pub(super) fn at(self, line: usize) -> Unreadable {
-        Unreadable {
+    pub(super) fn at(self, line: usize) -> ReadingError {
+        ReadingError {
             line: Some(line),
             ..self.into()
         }
+    }
+
+    /// `true` if its message shows what to type.
+    const fn has_example(&self) -> bool {
+        matches!(
+            self,
+            Self::Empty
+                | Self::BadLastEntry
+                | Self::TwoStarts(..)
+                | Self::LastIndexTooHigh
+                | Self::Range(_)
+                | Self::StatusField(_)
+        )
     }
 }
 
 catalogue! {
     /// The label of a choice.
+    #[derive(Copy)]
     pub enum ChoiceLabel {
         Heading: "It is a heading";
         Log: "It is a log";
@@ -328,11 +268,12 @@ catalogue! {
         AnEntry: "Yes, it is an entry";
         LeftPart: "The left part";
         RightPart: "The right part";
-    }
-}
-
-impl ChoiceLabel {
-    pub fn say(self, lang: Lang) -> String {
-        self.get(lang).to_owned()
+        SameCommand: "They mean the same";
+        Command: "It is a command";
+        ListForEach: "Yes, each list is one log";
+        SharedLog: "No, they have the same log";
+        OnlyServer: "There is only this one";
+        OthersDown(count: usize): "There are {count}, and the others are down";
+        OnlyLogs: "Read only these logs";
     }
 }

@@ -3,7 +3,7 @@
 
 use super::label::{family, label_number, split_label};
 use super::pieces::number;
-use super::problem::{AddedProblem, LogsProblem, ReadingError};
+use super::problem::{LogsProblem, ReadingError};
 use super::shared_rows::spell_out_ranges;
 use super::text::{PlainLine, quote};
 use super::{MAX_SERVERS, words};
@@ -29,8 +29,7 @@ pub(super) fn check(lines: &[PlainLine]) -> Result<(), ReadingError> {
         let sentence = words::mentions_down(&text).then_some(text.as_str());
         let mut parts = head.into_iter().chain(sentence);
         if let Some(range) = parts.find_map(|part| range_in(part, &others)) {
-            let nearest = LogsProblem::NotATerm(range.clone()).at(line.number);
-            return Err(ReadingError::new(AddedProblem::Range(range), nearest));
+            return Err(LogsProblem::Range(range).at(line.number));
         }
     }
     Ok(())

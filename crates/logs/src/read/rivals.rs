@@ -5,10 +5,10 @@
 
 use std::ops::Range;
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::pieces::{Shape, TypedEntry};
-use super::problem::{ChoiceLabel, LogsProblem, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::row::{TypedRow, counts_up};
 use super::table::TypedTable;
 use super::text::quote;
@@ -21,7 +21,7 @@ enum ClueStrength {
 }
 
 struct Rival {
-    question: Unreadable,
+    question: ReadingError,
     others: Vec<(ChoiceLabel, TypedTable)>,
     /// The reader's own reading, written so that the clue is gone.
     original: (ChoiceLabel, TypedTable),
@@ -31,7 +31,7 @@ struct Rival {
 pub(super) fn check(
     table: &TypedTable,
     can_occur: &dyn Fn(&TypedTable) -> Option<bool>,
-) -> Result<(), Unreadable> {
+) -> Result<(), ReadingError> {
     let is_better = |rival: &Rival| {
         let mut others = rival.others.iter();
         can_occur(table) == Some(false) && others.any(|other| can_occur(&other.1) == Some(true))
@@ -42,12 +42,8 @@ pub(super) fn check(
     };
 
     let readings = rival.others.iter().chain([&rival.original]);
-    Err(Unreadable {
-        choices: readings
-            .map(|(label, table)| table.choice(*label))
-            .collect(),
-        ..rival.question
-    })
+    let choices = readings.map(|(label, table)| table.choice(*label));
+    Err(rival.question.with_choices(choices.collect()))
 }
 
 /// The other readings whose clues have at least this strength.
@@ -275,7 +271,7 @@ fn gap(table: &TypedTable, least: ClueStrength) -> Option<Rival> {
 }
 
 fn quote_entries(entries: &[TypedEntry]) -> String {
-    quote(&joined(entries.iter().map(|entry| &entry.typed), " "))
+    quote(&join(entries.iter().map(|entry| &entry.typed), " "))
 }
 
 /// Lines without names whose first numbers count up.
@@ -332,7 +328,7 @@ fn axis(table: &TypedTable, least: ClueStrength) -> Option<Rival> {
     original.rows[place].has_brackets = true;
     let row = &table.rows[place];
     Some(Rival {
-        question: LogsProblem::IndicesOrLog(quote(&joined(row.terms(), " "))).at(row.line),
+        question: LogsProblem::IndicesOrLog(quote(&join(row.terms(), " "))).at(row.line),
         others: vec![(ChoiceLabel::Heading, other)],
         original: (ChoiceLabel::Log, original),
     })

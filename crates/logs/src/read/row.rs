@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::label::{Family, family, label_number, split_label};
 use super::pieces::{NIL, Piece, Shape, TypedEntry, named_number, pieces};
@@ -121,7 +121,7 @@ impl TypedRow {
 
         for piece in pieces {
             if !matches!(piece, Piece::Word(_)) {
-                self.take_mark(&joined(phrase.drain(..), " "));
+                self.take_mark(&join(phrase.drain(..), " "));
             }
             let ends_cell = matches!(piece, Piece::CellEnd | Piece::Comma);
             has_gap |= ends_cell && is_cell_empty;
@@ -189,7 +189,7 @@ impl TypedRow {
             }
         }
 
-        self.take_mark(&joined(phrase, " "));
+        self.take_mark(&join(phrase, " "));
         runs
     }
 
@@ -256,7 +256,7 @@ impl TypedRow {
             self.last = Some(last);
             self.words = 0;
             self.ignored.clear();
-            self.take_mark(&joined(fields, ","));
+            self.take_mark(&join(fields, ","));
         }
     }
 
@@ -408,11 +408,11 @@ impl fmt::Display for TypedRow {
             [term] if entry.command.is_empty() => format!("<{term}>"),
             [term] if entry.shape == Shape::Named => format!("(T{term},{})", entry.command),
             _ if !entry.command.is_empty() => {
-                format!("({},{})", joined(&entry.numbers, ","), entry.command)
+                format!("({},{})", join(&entry.numbers, ","), entry.command)
             }
-            _ => format!("({})", joined(&entry.numbers, ",")),
+            _ => format!("({})", join(&entry.numbers, ",")),
         };
-        let entries = joined(self.entries.iter().map(entry), " ");
+        let entries = join(self.entries.iter().map(entry), " ");
         // Words alone could be a caption.
         let is_plain_name = self.server_number().is_some() && !self.is_down;
         let log = match self.last {

@@ -4,7 +4,7 @@
 use super::note::ReadingNote;
 use super::numbers::{entries, first_index, keep_terms};
 use super::pieces::{TypedEntry, named_number};
-use super::problem::{AddedProblem, ChoiceLabel, LogsProblem, ReadingError, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::row::{TypedRow, counts_up};
 use super::table::TypedTable;
 use super::text::quote;
@@ -28,17 +28,13 @@ pub(super) fn check(table: &TypedTable) -> Result<(), ReadingError> {
     {
         let mut only_terms = table.clone();
         keep_terms(&mut only_terms, 0);
-        let nearest = Unreadable {
-            choices: vec![only_terms.choice(ChoiceLabel::FirstNumber)],
-            ..LogsProblem::Pairs.at(table.rows[other].line)
-        };
-        let question = AddedProblem::CommandOrIndex(entry.numbers[1], quote(&entry.typed));
-        return Err(ReadingError::new(question, nearest));
+        let question = LogsProblem::CommandOrIndex(entry.numbers[1], quote(&entry.typed));
+        let choices = vec![only_terms.choice(ChoiceLabel::Command)];
+        return Err(question.at(table.rows[other].line).with_choices(choices));
     }
 
-    let problem = AddedProblem::TwoStarts(table.name_of(one), first, table.name_of(other), second);
-    let nearest = LogsProblem::MissingHeading.at(table.rows[other].line);
-    Err(ReadingError::new(problem, nearest))
+    let problem = LogsProblem::TwoStarts(table.name_of(one), first, table.name_of(other), second);
+    Err(problem.at(table.rows[other].line))
 }
 
 /// `true` for `1:40 1:41` beside `2:42`: only their counting suggests that the second numbers are indices.

@@ -2,11 +2,11 @@
 
 use std::fmt;
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::note::ReadingNote;
 use super::pieces::TypedEntry;
-use super::problem::{ChoiceLabel, ReadingChoice, Unreadable};
+use super::problem::{ChoiceLabel, ReadingChoice, ReadingError};
 use super::row::TypedRow;
 use super::{commands, numbers};
 
@@ -46,9 +46,9 @@ impl TypedTable {
     /// Always fails, with a choice for each rewrite.
     pub fn ask(
         &self,
-        question: impl Into<Unreadable>,
+        question: impl Into<ReadingError>,
         rewrites: &[Rewrite<'_>],
-    ) -> Result<(), Unreadable> {
+    ) -> Result<(), ReadingError> {
         let mut choices = Vec::new();
         for &(label, rewrite) in rewrites {
             let mut table = self.clone();
@@ -56,10 +56,7 @@ impl TypedTable {
             choices.push(table.choice(label));
         }
 
-        Err(Unreadable {
-            choices,
-            ..question.into()
-        })
+        Err(question.into().with_choices(choices))
     }
 
     pub fn choice(&self, label: ChoiceLabel) -> ReadingChoice {
@@ -137,9 +134,9 @@ impl fmt::Display for TypedTable {
                 .map(|row| row.entries.len())
                 .fold(1, usize::max);
             let indices = (self.first_index..=u64::MAX).take(longest);
-            writeln!(f, "index: {}", joined(indices, " "))?;
+            writeln!(f, "index: {}", join(indices, " "))?;
         }
-        f.write_str(&joined(&self.rows, "\n"))?;
+        f.write_str(&join(&self.rows, "\n"))?;
         let mut sentences = self.sentences.iter();
         sentences.try_for_each(|sentence| write!(f, "\n{}", sentence.text.trim()))
     }

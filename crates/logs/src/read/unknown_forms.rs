@@ -1,9 +1,9 @@
 //! Stops at texts in a form that the reader does not know, but would take for one that it knows.
 
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::pieces::{TextToken, TypedEntry, number, tokens};
-use super::problem::{AddedProblem, ChoiceLabel, LogsProblem, ReadingError, Unreadable};
+use super::problem::{ChoiceLabel, LogsProblem, ReadingError};
 use super::row::TypedRow;
 use super::table::TypedTable;
 use super::text::quote;
@@ -26,9 +26,7 @@ fn check_status_fields(table: &TypedTable) -> Result<(), ReadingError> {
     let mut seen = Vec::new();
     for row in table.rows.iter().filter(may_be_field) {
         if seen.contains(&row.name()) {
-            let problem = AddedProblem::StatusField(quote(row.name()));
-            let nearest = LogsProblem::BadLastEntry.at(row.line);
-            return Err(ReadingError::new(problem, nearest));
+            return Err(LogsProblem::StatusField(quote(row.name())).at(row.line));
         }
         seen.push(row.name());
     }
@@ -36,7 +34,7 @@ fn check_status_fields(table: &TypedTable) -> Result<(), ReadingError> {
 }
 
 /// In `S2 [1], crashed leader S3 [1]`, the word for "down" has become a part of the row before, or of the name.
-fn check_down_before_name(table: &TypedTable) -> Result<(), Unreadable> {
+fn check_down_before_name(table: &TypedTable) -> Result<(), ReadingError> {
     for (place, row) in table.rows.iter().enumerate() {
         let before = table.rows[..place].last();
         let before = before.filter(|before| before.line == row.line);
@@ -107,15 +105,14 @@ fn check_list_for_each_name(table: &TypedTable) -> Result<(), ReadingError> {
         for (row, list) in apart.rows[places].iter_mut().zip(lists) {
             row.set_terms(list);
         }
-        let nearest = Unreadable {
-            choices: vec![
-                apart.choice(ChoiceLabel::Log),
-                table.choice(ChoiceLabel::Entries),
-            ],
-            ..LogsProblem::UnclearColumns.at(shared[0].line)
-        };
-        let names = joined(shared.iter().map(TypedRow::name), ", ");
-        return Err(ReadingError::new(AddedProblem::ListForEach(names), nearest));
+        let choices = vec![
+            apart.choice(ChoiceLabel::ListForEach),
+            table.choice(ChoiceLabel::SharedLog),
+        ];
+        let names = join(shared.iter().map(TypedRow::name), ", ");
+        return Err(LogsProblem::ListForEach(names)
+            .at(shared[0].line)
+            .with_choices(choices));
     }
     Ok(())
 }
@@ -179,14 +176,10 @@ fn check_counts(table: &TypedTable) -> Result<(), ReadingError> {
     };
     let mut only_terms = table.clone();
     only_terms.change_rows(&|row| row.set_terms(row.terms()));
-    let nearest = Unreadable {
-        choices: vec![only_terms.choice(ChoiceLabel::Terms)],
-        ..LogsProblem::NotATerm(count.clone()).at(line)
-    };
-    Err(ReadingError::new(
-        AddedProblem::CommandOrCount(count),
-        nearest,
-    ))
+    let choices = vec![only_terms.choice(ChoiceLabel::Command)];
+    Err(LogsProblem::CommandOrCount(count)
+        .at(line)
+        .with_choices(choices))
 }
 
 /// `true` for `×4`, `x4` and `three times`.

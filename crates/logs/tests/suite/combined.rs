@@ -1,7 +1,7 @@
 //! Combines names, entries, brackets, separators and further lines.
 
 use flotilla_logs::{Logs, LogsProblem, Reading};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use test_support::Random;
 
 const SEEDS: u64 = 1_000;
@@ -89,7 +89,7 @@ fn print_log(terms: &[u64], entry: &str, between: &str) -> String {
             .replace("$I", &index.to_string())
             .replace("$C", &format!("x={}", index + term))
     });
-    joined(entries, between)
+    join(entries, between)
 }
 
 fn random_text(random: &mut Random) -> (String, Cluster) {
@@ -144,7 +144,7 @@ fn each_combination_is_read_rightly_or_asked_about() {
         }
     }
 
-    let examples = joined(wrong.iter().take(10), "\n\n");
+    let examples = join(wrong.iter().take(10), "\n\n");
     assert!(
         wrong.is_empty(),
         "{} texts, such as\n{examples}",
@@ -158,6 +158,6 @@ fn counting_numbers_before_any_command_may_be_indices() {
     for command in ["x=5", "SET x=5", "PUT x 5"] {
         let text = format!("S1: [1: {command}] [2: {command}] [3: {command}]\nS2: []");
         let question = Reading::of(&text).expect_err(&text);
-        assert_eq!(question.problem, LogsProblem::IndicesOrTerms);
+        assert_eq!(*question.problem, LogsProblem::IndicesOrTerms);
     }
 }

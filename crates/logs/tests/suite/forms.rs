@@ -2,7 +2,7 @@
 
 use flotilla_logs::{Logs, Reading};
 use flotilla_raft::Term;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use test_support::Random;
 
 const SEEDS: u64 = 1_000;
@@ -102,19 +102,16 @@ fn print(logs: &[Vec<u64>], random: &mut Random) -> String {
         let colon = pick(random, &[": ", ": ", "：", " ", " - ", " = ", " stores: "]);
         let between = pick(random, &[" ", ", ", "、", ","]);
         let (open, close) = pick(random, &[("", ""), ("", ""), ("[", "]")]);
-        let mut lines = Vec::from_iter(rows.iter().map(|row| {
-            format!(
-                "{}{colon}{open}{}{close}",
-                row[0],
-                joined(&row[1..], between)
-            )
-        }));
+        let mut lines = Vec::from_iter(
+            rows.iter()
+                .map(|row| format!("{}{colon}{open}{}{close}", row[0], join(&row[1..], between))),
+        );
         match (extra, random.below(3)) {
             (Some(extra), 0) => lines.push(format!("{extra}: 2")),
             (Some(extra), 1) => lines
                 .iter_mut()
                 .for_each(|line| *line += &format!(" ({extra} 2)")),
-            (_, 2) => lines.insert(0, joined(&indices, " ")),
+            (_, 2) => lines.insert(0, join(&indices, " ")),
             _ => {}
         }
         lines
@@ -125,7 +122,7 @@ fn print(logs: &[Vec<u64>], random: &mut Random) -> String {
         if layout == 2 {
             rows = Vec::from_iter(
                 rows.iter()
-                    .map(|row| vec![row[0].clone(), joined(&row[1..], " ").trim().to_owned()]),
+                    .map(|row| vec![row[0].clone(), join(&row[1..], " ").trim().to_owned()]),
             );
             rows[0] = vec![
                 "Server".to_owned(),
@@ -152,7 +149,7 @@ fn print(logs: &[Vec<u64>], random: &mut Random) -> String {
         );
         let mut lines = Vec::from_iter(
             rows.iter()
-                .map(|row| format!("{begin}{}{end}", joined(row, between))),
+                .map(|row| format!("{begin}{}{end}", join(row, between))),
         );
         lines.splice(1..1, (!rule.is_empty()).then(|| rule.to_owned()));
         lines
@@ -166,7 +163,7 @@ fn print(logs: &[Vec<u64>], random: &mut Random) -> String {
         2 => lines.push("Which servers can win the next election?".to_owned()),
         _ => {}
     }
-    joined(lines, pick(random, &["\n", "\r\n"]))
+    join(lines, pick(random, &["\n", "\r\n"]))
 }
 
 /// The number of questions after which the text is read as `logs`, if the right answers are among the choices.
@@ -209,7 +206,7 @@ fn random_forms_give_their_logs_or_a_question() {
         wrong.is_empty(),
         "{} forms, such as\n{}",
         wrong.len(),
-        joined(wrong.iter().take(25), "\n\n")
+        join(wrong.iter().take(25), "\n\n")
     );
     assert!(asked < SEEDS / 10, "{asked} questions");
 }

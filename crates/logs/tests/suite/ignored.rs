@@ -5,11 +5,11 @@ use flotilla_text::i18n::Lang;
 
 /// Takes the last choice of each question. Returns the questions, and then the logs or the refusal.
 fn dialogue(text: &str) -> Vec<String> {
-    match Reading::with_doubts(&text.replace(" / ", "\n")) {
+    match Reading::of(&text.replace(" / ", "\n")) {
         Ok(reading) => vec![reading.logs.to_string().replace('\n', " / ")],
         Err(error) => {
             let mut said = vec![error.say(Lang::English)];
-            if let Some(answer) = error.choices(Lang::English).last() {
+            if let Some(answer) = error.offers(Lang::English).last() {
                 said.extend(dialogue(answer.text));
             }
             said

@@ -4,12 +4,7 @@ use flotilla_logs::{Logs, Reading, ReadingNote};
 use flotilla_text::i18n::Lang::English;
 
 fn warning(text: &str) -> Option<String> {
-    Some(
-        Reading::with_doubts(text)
-            .expect(text)
-            .premise?
-            .say(English),
-    )
+    Some(Reading::of(text).expect(text).premise?.say(English))
 }
 
 #[test]
@@ -69,7 +64,7 @@ fn note_names_a_server_that_may_be_a_remark() {
         ("A: 1 2\nB (1), C (1)", &[]),
         ("Alice: 1 2, Bob: 1 1, Carol: 1", &[]),
     ] {
-        let reading = Reading::with_doubts(text).expect(text);
+        let reading = Reading::of(text).expect(text);
         let mut named = Vec::new();
         for note in reading.other_notes() {
             if let ReadingNote::Server(_, name) = note {
@@ -109,15 +104,15 @@ fn choice_says_what_it_drops() {
         // The commands stay for the next question.
         ("S1: (0,p) (0,q)\nS2: (0,z)", None),
     ] {
-        let question = Reading::with_doubts(text).expect_err(text);
-        let choice = question.choices(English).last().expect(text);
+        let question = Reading::of(text).expect_err(text);
+        let choice = question.offers(English).last().expect(text);
         assert_eq!(choice.drops.as_deref(), drops, "{text}");
     }
 }
 
 #[test]
 fn question_quotes_all_different_commands() {
-    let question = Reading::with_doubts("S1: (1,p) (1,q)\nS2: (1,y) (1,z)\nS3: (1,y) (1,z)")
+    let question = Reading::of("S1: (1,p) (1,q)\nS2: (1,y) (1,z)\nS3: (1,y) (1,z)")
         .unwrap_err()
         .say(English);
     assert!(
@@ -143,7 +138,7 @@ fn refusal_ends_with_an_example_that_can_be_read() {
             "whole log on one line",
         ),
     ] {
-        let refusal = Reading::with_doubts(text).expect_err(text).say(English);
+        let refusal = Reading::of(text).expect_err(text).say(English);
         let example = refusal.rsplit(['“', '”']).nth(1).expect(&refusal);
         assert!(
             refusal.contains(advice) && Logs::read(example).is_ok(),
@@ -166,7 +161,7 @@ fn unread_range_is_refused_with_a_request_for_a_list() {
         "De S1 a S3 están caídos",
         "S6~S8: 1 1",
     ] {
-        let refusal = Reading::with_doubts(&format!("{logs}{line}")).expect_err(line);
+        let refusal = Reading::of(&format!("{logs}{line}")).expect_err(line);
         assert!(
             refusal.say(English).contains("List them"),
             "{line}: {refusal:?}"
@@ -179,9 +174,7 @@ fn unread_range_is_refused_with_a_request_for_a_list() {
         "r1-1: 1\nr1-2: down",
         "S1: 1\nS2: 1\nS3: 1\nThe link from S1 to S3 is down",
     ] {
-        let refusal = Reading::with_doubts(text)
-            .err()
-            .map(|error| error.say(English));
+        let refusal = Reading::of(text).err().map(|error| error.say(English));
         assert!(
             !refusal.is_some_and(|words| words.contains("List them")),
             "{text}"

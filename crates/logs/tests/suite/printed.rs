@@ -90,7 +90,7 @@ DBG (FOLLOWER)[1][5]: log: [{0 <nil>} {1 70} {5 33}] <- index[2], commitIndex[2]
 DBG (LEADER)[2][5]: log: [{0 <nil>} {1 70} {5 33}] <- index[2], commitIndex[2]";
     assert_eq!(read(text), "S0: 1 4 / S1: 1 5 / S2: 1 5");
 
-    let premise = Reading::with_doubts(text).unwrap().premise.unwrap();
+    let premise = Reading::of(text).unwrap().premise.unwrap();
     let warning = premise.say(Lang::English);
     assert!(
         warning.contains("(FOLLOWER)[1][5]") && warning.contains("commitIndex[2]"),
@@ -105,7 +105,7 @@ DBG (LEADER)[2][5]: log: [{0 <nil>} {1 70} {5 33}] <- index[2], commitIndex[2]";
 #[test]
 fn refusal_names_the_damaged_pair() {
     let error = Logs::read("S1: 1:1 2:1 3:4\nS2: 1:1 2:l 3:4").unwrap_err();
-    assert_eq!(error.problem, LogsProblem::NotATerm("2:l".to_owned()));
+    assert_eq!(*error.problem, LogsProblem::NotATerm("2:l".to_owned()));
     assert_eq!(error.line, Some(2));
 }
 
@@ -225,8 +225,8 @@ fn text_that_may_be_the_end_of_a_log_is_not_ignored() {
 
 /// The label and the logs of each choice.
 fn choices(text: &str) -> Vec<(String, String)> {
-    let question = Reading::with_doubts(text).expect_err(text);
-    let choices = question.choices(Lang::English);
+    let question = Reading::of(text).expect_err(text);
+    let choices = question.offers(Lang::English);
     Vec::from_iter(choices.map(|choice| (choice.label, read(choice.text))))
 }
 

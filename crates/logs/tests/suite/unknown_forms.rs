@@ -6,11 +6,11 @@ use flotilla_text::i18n::Lang::English;
 /// Checks the message, and the logs after each answer.
 #[track_caller]
 fn assert_stops(text: &str, message: &str, readings: &[&str]) {
-    let error = Reading::with_doubts(text).expect_err(text);
+    let error = Reading::of(text).expect_err(text);
     let said = error.say(English);
     assert!(said.contains(message), "{text}: {said}");
 
-    let logs = error.choices(English).map(|choice| {
+    let logs = error.offers(English).map(|choice| {
         let logs = Logs::read(choice.text).expect(choice.text);
         logs.to_string().replace('\n', " / ")
     });

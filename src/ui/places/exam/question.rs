@@ -82,7 +82,7 @@ impl ExamView<'_> {
         let problem = question.unreadable.as_ref().filter(|why| !is_blank(why));
         let choices = problem
             .iter()
-            .flat_map(|why| why.choices(texts.lang()))
+            .flat_map(|why| why.offers(texts.lang()))
             .enumerate()
             .map(|(index, choice)| self.choice(index, choice));
         let undo = question
@@ -129,7 +129,7 @@ impl ExamView<'_> {
 
     fn problem_text(&self, why: &ReadingError) -> String {
         let problem = why.say(self.texts.lang());
-        match why.unreadable.line {
+        match why.line {
             Some(line) => self.texts.in_line(line, &problem),
             None => problem,
         }

@@ -5,7 +5,7 @@ use flotilla_app::route::{Proven, RepairChoice};
 use flotilla_exam::Logs;
 use flotilla_exam::proof::{Repair, RepairStep};
 use flotilla_raft::NodeId;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use yew::prelude::*;
 
 use super::ExamView;
@@ -95,10 +95,10 @@ fn step_row(step: &RepairStep, left_out: usize) -> Html {
     let cells = [
         step.prev_log_index.to_string(),
         step.prev_log_term.to_string(),
-        format!("[{}]", joined(&step.entries, " ")),
+        format!("[{}]", join(&step.entries, " ")),
         step.success.to_string(),
         step.next_index.to_string(),
-        format!("[{}]", joined(step.log.iter().skip(left_out), " ")),
+        format!("[{}]", join(step.log.iter().skip(left_out), " ")),
     ];
     html! { <tr>for cell in cells { <td>{ cell }</td> }</tr> }
 }

@@ -414,7 +414,7 @@ fn refuses_what_it_cannot_read() {
         ("S1: 1\nS1: 2", LogsProblem::NameTwice("S1".into()), Some(2)),
     ] {
         let error = Logs::read(text).expect_err(text);
-        assert_eq!((error.problem, error.line), (problem, line), "{text:?}");
+        assert_eq!((*error.problem, error.line), (problem, line), "{text:?}");
     }
     read(&format!("{}\n", "1 ".repeat(30)).repeat(9));
 }
