@@ -282,7 +282,7 @@ pub mod course {
 
 /// Exam questions about logs.
 pub mod exam {
-    pub use flotilla_exam::{Answers, EntryId, Fate, Logs, Unreadable};
+    pub use flotilla_exam::{Answers, EntryId, Fate, Logs, ReadingError};
 }
 
 /// The languages of Flotilla's sentences.

@@ -5,22 +5,15 @@
 
 use std::sync::LazyLock;
 
-use flotilla_course::grading::{Decoders, GradeExport, GradedSubmission, Inbox, Points, Roll};
+use flotilla_course::grading::{GradeExport, GradedSubmission, Inbox, ListChoices, Points, Roll};
 use flotilla_simulator::scenario::{Scenario, parse};
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::at_once::at_once;
 use libfuzzer_sys::fuzz_target;
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 static ASSIGNMENT: LazyLock<Scenario> = LazyLock::new(|| {
     parse(include_str!("../../tests/data/homework/task.toml")).expect("it is a scenario")
 });
-
-/// The real decoders belong to the browser and to other crates, which are not the subject here.
-const DECODERS: Decoders = Decoders {
-    windows_1252: |bytes| bytes.iter().copied().map(char::from).collect(),
-    decompose: str::to_owned,
-};
 
 fuzz_target!(|bytes: &[u8]| {
     // The path decides how a file is read.
@@ -29,23 +22,15 @@ fuzz_target!(|bytes: &[u8]| {
         [b'<', ..] => "penaana_101_text.html",
         _ => "class.txt",
     };
-    let mut inbox = Inbox::new(DECODERS);
-    let inflate = async |packed: &[u8], most| decompress_to_vec_with_limit(packed, most).ok();
-    at_once(inbox.add_file(path, bytes, &inflate));
+    let mut inbox = Inbox::default();
+    at_once(inbox.add_file(path, bytes, &async || ()));
     for remark in &inbox.remarks {
         assert!(!remark.say(Lang::English).is_empty());
     }
 
-    let grade = |it| {
-        at_once(GradedSubmission::of(
-            &ASSIGNMENT,
-            it,
-            DECODERS,
-            &async || (),
-        ))
-    };
+    let grade = |it| at_once(GradedSubmission::of(&ASSIGNMENT, it, &async || ()));
     let mut rows: Vec<_> = inbox.submissions().into_iter().map(grade).collect();
-    let roll = Roll::new(&rows, DECODERS);
+    let roll = Roll::new(&rows);
     let repetitions = Vec::from_iter((0..rows.len()).map(|place| roll.repetitions(place)));
     for (row, repetitions) in rows.iter_mut().zip(repetitions) {
         row.repetitions = repetitions;
@@ -56,10 +41,13 @@ fuzz_target!(|bytes: &[u8]| {
         rows: &rows,
         points: &[Points(100)],
         site: "",
+        marked: &[],
+        kept_grades: &[],
     };
     assert_eq!(export.json().lines().count(), rows.len());
     assert!(export.csv(b',').lines().count() > rows.len());
     for position in 0..inbox.lists.len() {
-        assert!(!export.list(position, b',').is_empty());
+        let list = export.completed_list(position, ListChoices::default(), b',');
+        assert!(list.starts_with('\u{feff}'));
     }
 });

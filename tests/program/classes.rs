@@ -4,9 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use flotilla_course::grading::{
-    Decoders, GradeExport, GradedSubmission, Inbox, ListChoices, Points, Roll,
-};
+use flotilla_course::grading::{GradeExport, GradedSubmission, Inbox, ListChoices, Points, Roll};
 use flotilla_simulator::scenario::{Scenario, Step};
 use flotilla_simulator::sim::Stream;
 use flotilla_text::util::at_once::at_once;
@@ -40,11 +38,6 @@ const NAMES: [(&str, &str); 8] = [
     ("伟", "张"),
 ];
 const GROUPS: [&str; 3] = ["Team 1", "Team 11", "R/D: Red"];
-
-const DECODERS: Decoders = Decoders {
-    windows_1252: |bytes| bytes.iter().copied().map(char::from).collect(),
-    decompose: |text| text.replace('ñ', "n\u{303}"),
-};
 
 /// Makes each link once, because packing is slow.
 struct Links {
@@ -420,9 +413,9 @@ impl Class {
 }
 
 fn grade(assignment: &Scenario, inbox: &Inbox) -> Vec<GradedSubmission> {
-    let grade = |it| at_once(GradedSubmission::of(assignment, it, DECODERS, &async || ()));
+    let grade = |it| at_once(GradedSubmission::of(assignment, it, &async || ()));
     let mut rows: Vec<_> = inbox.submissions().into_iter().map(grade).collect();
-    let roll = Roll::new(&rows, DECODERS);
+    let roll = Roll::new(&rows);
     let repetitions = Vec::from_iter((0..rows.len()).map(|place| roll.repetitions(place)));
     for (row, repetitions) in rows.iter_mut().zip(repetitions) {
         row.repetitions = repetitions;
@@ -455,9 +448,9 @@ fn every_student_gets_own_grade_and_nothing_else_changes() {
         class.files.push(("list.csv".to_owned(), list));
         let turn = class.random.below(class.files.len() as u64);
         class.files.rotate_left(turn as usize);
-        let mut inbox = Inbox::new(DECODERS);
+        let mut inbox = Inbox::default();
         for (path, text) in &class.files {
-            at_once(inbox.add_file(path, text.as_bytes(), &async |_: &[u8], _| None));
+            at_once(inbox.add_file(path, text.as_bytes(), &async || ()));
         }
         assert_eq!(inbox.lists.len(), 1, "seed {seed}");
         let rows = grade(&links.assignment, &inbox);
@@ -467,9 +460,13 @@ fn every_student_gets_own_grade_and_nothing_else_changes() {
             rows: &rows,
             points: &POINTS,
             site: "",
+            marked: &[],
+            kept_grades: &[],
         };
-        let written =
-            String::from_utf8(export.completed_list(0, sheet.choices, b',')).expect("it is text");
+        let written = export.completed_list(0, sheet.choices, b',');
+        let written = written
+            .strip_prefix('\u{feff}')
+            .expect("it has a byte order mark");
         let context = format!("seed {seed}\n{written}\n{}", export.csv(b','));
 
         let lines: Vec<_> = written.split_terminator("\r\n").collect();

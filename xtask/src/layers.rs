@@ -17,7 +17,7 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "crates/simulator/src/explain",
-        "period wording observed facts state narration answer promised",
+        "period wording observed facts state narration answer",
     ),
     (
         "crates/cli/src",

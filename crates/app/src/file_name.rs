@@ -1,6 +1,6 @@
 //! The names of saved files.
 
-use flotilla_course::grading::Decoders;
+use flotilla_course::grading::without_accents;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::{LIVE_TITLE, Scenario};
 use flotilla_timeline::share::Lecture;
@@ -9,51 +9,45 @@ use flotilla_timeline::share::Lecture;
 const TITLE_MAX: usize = 40;
 
 /// For example `flotilla-seed7.toml` or `leader-crash-seed7.jsonl`.
-pub fn of(decoders: Decoders, scenario: &Scenario, ending: &str) -> String {
-    of_run(decoders, scenario) + "." + ending
+pub fn of(scenario: &Scenario, ending: &str) -> String {
+    of_run(scenario) + "." + ending
 }
 
 /// For example `flotilla-seed7-logs-1.250s.svg`.
-pub fn of_picture(
-    decoders: Decoders,
-    scenario: &Scenario,
-    part: &str,
-    at: Time,
-    ending: &str,
-) -> String {
+pub fn of_picture(scenario: &Scenario, part: &str, at: Time, ending: &str) -> String {
     let total_millis = at.0 / 1_000;
     let seconds = total_millis / 1_000;
     let millis = total_millis % 1_000;
     format!(
         "{}-{}-{seconds}.{millis:03}s.{ending}",
-        of_run(decoders, scenario),
-        plain(decoders, part)
+        of_run(scenario),
+        plain(part)
     )
 }
 
 /// `raft-in-three-runs.toml`. A lecture without a title is called after its first run.
-pub fn of_lecture(decoders: Decoders, lecture: &Lecture) -> String {
+pub fn of_lecture(lecture: &Lecture) -> String {
     match (lecture.title.as_str(), lecture.runs.first()) {
-        ("", Some(run)) => of_title(decoders, &run.title()),
-        (title, _) => of_title(decoders, title),
+        ("", Some(run)) => of_title(&run.title()),
+        (title, _) => of_title(title),
     }
 }
 
 /// `week-3.toml`.
-pub fn of_title(decoders: Decoders, title: &str) -> String {
-    let name = plain(decoders, title);
+pub fn of_title(title: &str) -> String {
+    let name = plain(title);
     format!("{}.toml", if name.is_empty() { "flotilla" } else { &name })
 }
 
 /// `homework-ana-pena.txt`.
-pub(crate) fn of_work(decoders: Decoders, student: &str) -> String {
-    plain(decoders, &format!("homework {student}")) + ".txt"
+pub(crate) fn of_work(student: &str) -> String {
+    plain(&format!("homework {student}")) + ".txt"
 }
 
-fn of_run(decoders: Decoders, scenario: &Scenario) -> String {
+fn of_run(scenario: &Scenario) -> String {
     let mut name = match scenario.title.as_str() {
         LIVE_TITLE => String::new(),
-        title => plain(decoders, title),
+        title => plain(title),
     };
     if name.is_empty() {
         name.push_str("flotilla");
@@ -62,10 +56,8 @@ fn of_run(decoders: Decoders, scenario: &Scenario) -> String {
 }
 
 /// Reduces a title to ASCII words joined by hyphens, which every file system accepts.
-fn plain(decoders: Decoders, title: &str) -> String {
-    // Decomposing separates accents from their letters, so that they can be removed.
-    let title = (decoders.decompose)(title);
-    let title = title.replace(|sign: char| ('\u{300}'..='\u{36f}').contains(&sign), "");
+fn plain(title: &str) -> String {
+    let title = without_accents(title);
     let words = title.split(|letter: char| !letter.is_ascii_alphanumeric());
     let mut name = String::new();
     for word in words.filter(|word| !word.is_empty()) {
@@ -87,30 +79,14 @@ mod tests {
 
     #[test]
     fn file_name_has_title_and_seed() {
-        let decoders = Decoders {
-            windows_1252: |_| String::new(),
-            decompose: |text| text.replace('ú', "u\u{301}").replace('í', "i\u{301}"),
-        };
         let mut scenario = Scenario::live(Default::default(), 7);
-        assert_eq!(of(decoders, &scenario, "toml"), "flotilla-seed7.toml");
+        assert_eq!(of(&scenario, "toml"), "flotilla-seed7.toml");
         scenario.title = "A cut: S1 → S2/S3, healed".into();
-        assert_eq!(
-            of(decoders, &scenario, "toml"),
-            "a-cut-s1-s2-s3-healed-seed7.toml"
-        );
+        assert_eq!(of(&scenario, "toml"), "a-cut-s1-s2-s3-healed-seed7.toml");
         scenario.title = "El clúster sin líder".into();
-        assert_eq!(
-            of(decoders, &scenario, "toml"),
-            "el-cluster-sin-lider-seed7.toml"
-        );
+        assert_eq!(of(&scenario, "toml"), "el-cluster-sin-lider-seed7.toml");
         scenario.title = "…".into();
-        let picture = of_picture(
-            decoders,
-            &scenario,
-            "Space-time diagram",
-            Time(1_250_999),
-            "svg",
-        );
+        let picture = of_picture(&scenario, "Space-time diagram", Time(1_250_999), "svg");
         assert_eq!(picture, "flotilla-seed7-space-time-diagram-1.250s.svg");
     }
 }

@@ -7,6 +7,7 @@ use flotilla_course as course;
 use flotilla_course::grading::{is_archive, looks_handed_in};
 use flotilla_decision::check_figure;
 use flotilla_simulator::scenario::{self, Error, Failure, FigureScript, MAX_FILE_BYTES, Scenario};
+use flotilla_text::util::encoding::{Decoded, decode};
 use flotilla_timeline::share::Lecture;
 use flotilla_trace::{self as trace, MAX_TRACE_BYTES};
 
@@ -95,8 +96,11 @@ fn is_trace(name: &str, text: &str) -> bool {
 /// The first `most` bytes as text.
 pub(crate) async fn text(file: &UserFile, most: usize) -> Option<String> {
     let bytes = (file.read)(most).await?;
-    let decoded = trace::decode(bytes.clone());
-    Some(decoded.unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
+    // The first bytes of an archive show the names of its files.
+    Some(match decode(&bytes) {
+        Ok(decoded) => decoded.text,
+        Err(_) => String::from_utf8_lossy(&bytes).into_owned(),
+    })
 }
 
 /// An archive counts as handed-in work only if the lecturer `has_assignment`. If the screen `asks_for_log`, a text that is
@@ -132,8 +136,7 @@ async fn read_runs(chosen: &[UserFile], asks_for_log: bool) -> Result<Content, N
         let Some(bytes) = (file.read)(MAX_TRACE_BYTES).await else {
             return Err(Note::Unreadable.among(count_if_skipped(chosen, files.len() + 1)));
         };
-        let start = bytes[..bytes.len().min(MAX_FILE_BYTES)].to_vec();
-        let text = trace::decode(bytes).map_err(|why| {
+        let Decoded { text, error } = decode(&bytes).map_err(|why| {
             let message = format!("{name}: {why}");
             Note::Errors(vec![Error {
                 line: 1,
@@ -159,7 +162,7 @@ async fn read_runs(chosen: &[UserFile], asks_for_log: bool) -> Result<Content, N
         if text.len() > MAX_FILE_BYTES {
             return Err(Note::FileTooLarge.among(chosen));
         }
-        let file = match trace::undecoded(&start, &text) {
+        let file = match error {
             Some(error) => Err(vec![error]),
             None => RunFile::parse(&text),
         };

@@ -4,7 +4,6 @@ use std::pin::Pin;
 use std::rc::Rc;
 
 use flotilla_course::draft::FrozenWorksheet;
-use flotilla_course::grading::Decoders;
 
 pub type LocalFuture<T> = Pin<Box<dyn Future<Output = T>>>;
 
@@ -49,9 +48,6 @@ pub trait PageHost {
     }
     /// Fetches its text from the site. The error names the file and the reason.
     fn frozen_worksheet(&self, worksheet: FrozenWorksheet) -> LocalFuture<Result<String, String>>;
-    fn decoders(&self) -> Decoders;
-    /// Undoes raw deflate. Gives up beyond `most` bytes.
-    fn inflate(&self, packed: &[u8], most: usize) -> LocalFuture<Option<Vec<u8>>>;
 }
 
 /// Reads at most so many bytes from the start of a file. `None` if the file cannot be read.

@@ -4,7 +4,7 @@ use std::fmt;
 
 use flotilla_course::CourseChapter;
 use flotilla_text::i18n::{Text, text};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 pub const HOUR_TITLE: Text = text!("Raft in one hour");
 const HOUR_NAME: &str = "raft-in-one-hour";
@@ -101,10 +101,10 @@ impl fmt::Display for SlideChoice {
             Self::Ticked(parts) => {
                 let chapters = parts.chunk_by(|one, next| one.chapter == next.chapter);
                 let lists = chapters.map(|parts| {
-                    let ids = joined(parts.iter().map(|part| &part.id), "+");
+                    let ids = join(parts.iter().map(|part| &part.id), "+");
                     format!("{}:{ids}", parts[0].chapter)
                 });
-                write!(f, "{BEFORE_PARTS}{}", joined(lists, "+"))
+                write!(f, "{BEFORE_PARTS}{}", join(lists, "+"))
             }
         }
     }

@@ -5,7 +5,7 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use flotilla_simulator::scenario::Error;
-use flotilla_trace::{decode, undecoded};
+use flotilla_text::util::encoding::{Decoded, decode};
 
 const STANDARD: &str = "-";
 
@@ -107,15 +107,11 @@ pub fn bytes(path: &Path, most: usize) -> Result<Vec<u8>, String> {
 
 /// The text of a file, without a byte order mark. Bytes that are no text become U+FFFD.
 pub fn text(path: &Path, most: usize) -> Result<String, String> {
-    decoded(path, bytes(path, most)?)
+    Ok(decoded(path, &bytes(path, most)?)?.text)
 }
 
-fn decoded(path: &Path, bytes: Vec<u8>) -> Result<String, String> {
-    let mut text = decode(bytes).map_err(|error| format!("{}: {error}", path.display()))?;
-    if text.starts_with('\u{feff}') {
-        text.remove(0);
-    }
-    Ok(text)
+fn decoded(path: &Path, bytes: &[u8]) -> Result<Decoded, String> {
+    decode(bytes).map_err(|error| format!("{}: {error}", path.display()))
 }
 
 /// The text of bytes that were read from `path`.
@@ -123,9 +119,9 @@ fn decoded(path: &Path, bytes: Vec<u8>) -> Result<String, String> {
 /// # Errors
 /// The place of the first byte that is not UTF-8.
 fn utf_8_in(path: &Path, bytes: &[u8], most: usize) -> Result<String, String> {
-    let text = decoded(path, bytes.to_vec())?;
+    let Decoded { text, error } = decoded(path, bytes)?;
     // A file that is too long may be cut within a character.
-    match undecoded(bytes, &text) {
+    match error {
         Some(error) if bytes.len() <= most => Err(format!("{}:{error}", path.display())),
         _ => Ok(text),
     }

@@ -4,28 +4,18 @@ use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 use flotilla_course::grading::{
-    Decoders, FileRemark, GradeExport, Gradebook, GradedSubmission, Inbox, List, ListChoices,
-    MAX_BYTES, Points, Problem, Roll, Submission, check_assignment, doubt_about_dates, has_link,
+    FileRemark, GradeExport, Gradebook, GradedSubmission, Inbox, List, ListChoices, MAX_BYTES,
+    Points, Problem, Roll, Submission, check_assignment, doubt_about_dates, has_link,
     has_page_address, is_clutter, printable,
 };
 use flotilla_simulator::scenario::{self, MAX_FILE_BYTES, Scenario};
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::at_once::at_once;
 use indicatif::ParallelProgressIterator;
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use rayon::prelude::*;
-use unicode_normalization::UnicodeNormalization;
 
 use super::files;
 use super::terminal::{FAILED, OK, UNREADABLE, print_to_stderr, progress, unreadable};
-
-const DECODERS: Decoders = Decoders {
-    windows_1252: |bytes| {
-        let (text, _) = encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes);
-        text.into_owned()
-    },
-    decompose: |text| text.nfkd().collect(),
-};
 
 #[derive(clap::Args)]
 pub struct GradeArguments {
@@ -119,6 +109,8 @@ pub fn grade_all(arguments: &GradeArguments) -> io::Result<u8> {
         rows: &rows,
         points: &points,
         site: &arguments.site,
+        marked: &[],
+        kept_grades: &[],
     };
     let separator = arguments.separator.unwrap_or(inbox.separator());
 
@@ -129,7 +121,7 @@ pub fn grade_all(arguments: &GradeArguments) -> io::Result<u8> {
             choices,
             Lang::default(),
         )));
-        for replacement in table.unmarked().replacements(position, choices) {
+        for replacement in table.replacements(position, choices) {
             print_to_stderr(printable(&replacement.say(Lang::default())));
         }
         for warning in inbox.lists[position].warnings(choices, &points, Lang::default()) {
@@ -141,9 +133,9 @@ pub fn grade_all(arguments: &GradeArguments) -> io::Result<u8> {
 
         let mut list = table.completed_list(position, choices, separator);
         if files::is_standard(path) && io::stdout().is_terminal() {
-            list = printable(&String::from_utf8_lossy(&list)).into();
+            list = printable(&list);
         }
-        files::create(path)?.write_all(&list)?;
+        files::create(path)?.write_all(list.as_bytes())?;
     }
 
     if !arguments.list.as_deref().is_some_and(files::is_standard) {
@@ -309,7 +301,7 @@ fn is_link(argument: &str) -> bool {
 
 /// Reads what the arguments name, and says on the standard error how it was read.
 fn inbox(arguments: &[String]) -> Inbox {
-    let mut inbox = Inbox::new(DECODERS);
+    let mut inbox = Inbox::default();
     for argument in arguments {
         let path = Path::new(argument);
         if is_link(argument) && !path.exists() {
@@ -337,9 +329,8 @@ fn add_file(inbox: &mut Inbox, path: &Path) {
         return;
     }
     let name = path.to_string_lossy();
-    let inflate = async |packed: &[u8], most| decompress_to_vec_with_limit(packed, most).ok();
     match files::bytes(path, MAX_BYTES) {
-        Ok(bytes) => at_once(inbox.add_file(&name, &bytes, &inflate)),
+        Ok(bytes) => at_once(inbox.add_file(&name, &bytes, &async || ())),
         Err(why) => inbox.add_unread(&name, Problem::Other(why)),
     }
 }
@@ -378,17 +369,10 @@ fn grade(assignment: &Scenario, submissions: Vec<Submission>) -> Vec<GradedSubmi
     let mut rows: Vec<_> = submissions
         .into_par_iter()
         .progress_with(bar)
-        .map(|submission| {
-            at_once(GradedSubmission::of(
-                assignment,
-                submission,
-                DECODERS,
-                &async || (),
-            ))
-        })
+        .map(|submission| at_once(GradedSubmission::of(assignment, submission, &async || ())))
         .collect();
 
-    let roll = Roll::new(&rows, DECODERS);
+    let roll = Roll::new(&rows);
     let places = (0..rows.len()).into_par_iter();
     let repetitions: Vec<_> = places.map(|place| roll.repetitions(place)).collect();
     for (row, repetitions) in rows.iter_mut().zip(repetitions) {

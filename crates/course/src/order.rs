@@ -37,11 +37,6 @@ impl Part {
     /// *Why Raft is safe*. The path leads to it, and its recap is the map of the argument.
     pub const PROOF: Self = Self::Chapter(PROOF_CHAPTER);
 
-    pub fn chapter_of(lesson: &str) -> Option<Self> {
-        let mut chapters = (0..COURSE.len()).map(Self::Chapter);
-        chapters.find(|chapter| chapter.has(lesson))
-    }
-
     pub fn lessons(self) -> Vec<&'static CourseLesson> {
         match self {
             Self::Path => PATH.iter().filter_map(|(id, _)| find_lesson(id)).collect(),

@@ -43,12 +43,6 @@ impl SettledQuestion {
         self.right()
             .map_or(Time::ZERO, |right| self.answers[right].1)
     }
-
-    /// The time at which the right answer has come true, or at which the `chosen` one has failed if that is earlier.
-    pub fn seen_at(&self, chosen: Option<usize>) -> Time {
-        let right = self.outcome_at();
-        chosen.map_or(right, |chosen| right.min(self.answers[chosen].1))
-    }
 }
 
 /// Runs to the opening of the card. For a task, the script ends there. Pass the [scenario of the card](Scenario::of_card).

@@ -6,7 +6,7 @@ use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_simulator::scenario::lesson::{Answer, Card, Lesson, Task};
 use flotilla_simulator::scenario::{RawTable, RawValue};
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::students_copy::HELP;
 
@@ -95,7 +95,7 @@ pub fn of_marks(exercise: ExerciseId, marks: &Marks) -> String {
             [u64::from(*success)].into_iter().chain(terms).collect()
         }
     };
-    format!("{exercise} {}", joined(numbers, " "))
+    format!("{exercise} {}", join(numbers, " "))
         .trim_end()
         .to_owned()
 }

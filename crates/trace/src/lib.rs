@@ -63,7 +63,6 @@ use flotilla_simulator::check::Property;
 use flotilla_simulator::scenario::{Error, RecordedCluster};
 use flotilla_simulator::sim::Recording;
 use flotilla_text::i18n::{Lang, is_in_word, say};
-pub use flotilla_text::util::encoding::{decode, undecoded};
 pub use gaps::{Gap, MissingData};
 pub use losses::LostLines;
 pub use output::lines;
@@ -191,11 +190,6 @@ impl Trace {
     /// program has chosen, and a text between backticks, stay as they are.
     pub fn sentences_with_names(&self, sentences: &str, lang: Lang) -> String {
         self.rename(sentences, lang, true, |_, name| name)
-    }
-
-    /// Like [`with_names`](Self::with_names), but keeps the ids: `S2 (node-b)`.
-    pub fn with_ids_and_names(&self, sentence: &str, lang: Lang) -> String {
-        self.rename(sentence, lang, false, |id, name| format!("{id} ({name})"))
     }
 
     fn rename(

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use flotilla_raft::ObservedRole;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::commands::quote;
 use super::error;
@@ -75,7 +75,7 @@ fn describe_labels(roles: &[(u8, ObservedRole)], labels: &[String]) -> String {
         let label = labels.get(usize::from(key))?;
         Some(format!("{} = `{role:?}`", quote(label)))
     });
-    joined(meanings, ", ")
+    join(meanings, ", ")
 }
 
 /// Numbers the labels, and after them the roles that are known by name.

@@ -3,7 +3,7 @@
 
 use flotilla_simulator::scenario::MAX_ERRORS;
 use flotilla_text::i18n::catalogue;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::{FileError, SourceLine};
 
@@ -162,7 +162,7 @@ impl Problems {
                     LISTED => "…".to_owned(),
                     _ => format!("`{}`", name.escape_debug()),
                 });
-            let text = text(joined(quoted, ", "));
+            let text = text(join(quoted, ", "));
             self.remarks.push(TraceRemark { line, text });
         }
         self.remarks

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::host::{ReadBytes, UserFile};
-use flotilla_course::grading::{Decoders, is_clutter};
-use js_sys::{Array, Function, JsString, Promise, Reflect, Uint8Array};
+use flotilla_course::grading::is_clutter;
+use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, DataTransfer, Event, File, FileList, HtmlElement};
@@ -15,26 +15,6 @@ use crate::ui::widgets::dom;
 
 #[wasm_bindgen]
 extern "C" {
-    type TextDecoder;
-    #[wasm_bindgen(constructor)]
-    fn new(encoding: &str) -> TextDecoder;
-    #[wasm_bindgen(method)]
-    fn decode(this: &TextDecoder, bytes: &Uint8Array) -> String;
-
-    type DecompressionStream;
-    #[wasm_bindgen(constructor, catch)]
-    fn new(format: &str) -> Result<DecompressionStream, JsValue>;
-
-    type Stream;
-    #[wasm_bindgen(method)]
-    fn stream(this: &Stream) -> Stream;
-    #[wasm_bindgen(method, js_name = pipeThrough)]
-    fn pipe_through(this: &Stream, filter: &DecompressionStream) -> Stream;
-    #[wasm_bindgen(method, js_name = getReader)]
-    fn reader(this: &Stream) -> Stream;
-    #[wasm_bindgen(method)]
-    fn read(this: &Stream) -> Promise;
-
     /// A dropped file or folder, or the reader of a folder.
     type Entry;
     #[wasm_bindgen(method, js_name = webkitGetAsEntry)]
@@ -50,11 +30,6 @@ extern "C" {
     #[wasm_bindgen(method, js_name = readEntries)]
     fn read_some(this: &Entry, resolve: &Function, reject: &Function);
 }
-
-pub(crate) const DECODERS: Decoders = Decoders {
-    windows_1252: |bytes| TextDecoder::new("windows-1252").decode(&Uint8Array::from(bytes)),
-    decompose: |text| JsString::from(text).normalize("NFKD").into(),
-};
 
 /// The id of the page's hidden field for files.
 pub(crate) const FILE_INPUT: &str = "open-files";
@@ -110,22 +85,6 @@ async fn bytes(file: &Blob, most: usize) -> Option<Vec<u8>> {
 
 fn field(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
-}
-
-/// Undoes raw deflate. Gives up beyond `most` bytes.
-pub(super) async fn inflate(packed: Blob, most: usize) -> Option<Vec<u8>> {
-    let filter = DecompressionStream::new("deflate-raw").ok()?;
-    let packed = packed.unchecked_into::<Stream>().stream();
-    let reader = packed.pipe_through(&filter).reader();
-    let mut bytes = Vec::new();
-    while bytes.len() <= most {
-        let piece = field(&JsFuture::from(reader.read()).await.ok()?, "value");
-        if piece.is_undefined() {
-            return Some(bytes);
-        }
-        bytes.extend(piece.unchecked_into::<Uint8Array>().to_vec());
-    }
-    None
 }
 
 /// The files of a file field. Those of a chosen folder come in the order of their paths.

@@ -1,13 +1,12 @@
-//! Lends the browser's clock, storage and decoders to the app.
+//! Lends the browser's clock and storage to the app.
 
 use flotilla_app::host::{Clock, LocalFuture, PageHost, StorageArea};
 use flotilla_course::draft::FrozenWorksheet;
-use flotilla_course::grading::Decoders;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
 use web_sys::Storage;
 
-use super::{files, safari};
+use super::safari;
 use crate::ui::widgets::hooks::CLOCK;
 use crate::ui::widgets::{dom, fetch};
 
@@ -81,14 +80,5 @@ impl PageHost for BrowserHost {
 
     fn frozen_worksheet(&self, worksheet: FrozenWorksheet) -> LocalFuture<Result<String, String>> {
         Box::pin(async move { fetch::text(&format!("frozen/{}", worksheet.file_name())).await })
-    }
-
-    fn decoders(&self) -> Decoders {
-        files::DECODERS
-    }
-
-    fn inflate(&self, packed: &[u8], most: usize) -> LocalFuture<Option<Vec<u8>>> {
-        let packed = files::blob(packed);
-        Box::pin(async move { files::inflate(packed?, most).await })
     }
 }

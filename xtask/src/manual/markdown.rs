@@ -168,9 +168,7 @@ pub fn inline_html(line: &str) -> String {
 
 /// Escapes the text of an HTML element or attribute.
 pub fn escaped(text: &str) -> String {
-    let mut out = String::new();
-    html::push_html(&mut out, [Event::Text(text.into())].into_iter());
-    out.replace('"', "&quot;")
+    html_escape::encode_double_quoted_attribute(text).into_owned()
 }
 
 #[cfg(test)]

@@ -134,7 +134,7 @@ impl App {
             _ => (session.script(), self.sources.of_run(session.script())),
         };
 
-        let name = file_name::of(self.cx.host.decoders(), &script, "toml");
+        let name = file_name::of(&script, "toml");
         self.cx.download(name, text);
     }
 
@@ -158,7 +158,7 @@ impl App {
                 purpose: LinkPurpose::Assign,
             }),
             HomeworkUse::Save => {
-                let name = file_name::of_title(self.cx.host.decoders(), &scenario.title);
+                let name = file_name::of_title(&scenario.title);
                 self.cx.download(name, self.composer.draft.write());
             }
             HomeworkUse::Grade => {
@@ -169,7 +169,7 @@ impl App {
     }
 
     fn save_lecture(&mut self, lecture: &Lecture) {
-        let name = file_name::of_lecture(self.cx.host.decoders(), lecture);
+        let name = file_name::of_lecture(lecture);
         self.cx.download(name, self.sources.of_lecture(lecture));
     }
 
@@ -189,7 +189,7 @@ impl App {
             EventsFormat::ForPrograms(Format::JsonLines) => "jsonl",
             EventsFormat::ForPrograms(Format::ShiViz) => "shiviz.log",
         };
-        let name = file_name::of(self.cx.host.decoders(), run.scenario(), ending);
+        let name = file_name::of(run.scenario(), ending);
         let job = self.cx.start_job(JobKind::Export, name);
         self.cx.effects.push(PageEffect::Export {
             job,

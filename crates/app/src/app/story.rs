@@ -42,7 +42,7 @@ impl App {
             } => self.cx.note = Some(Note::StoryCopied),
             // A browser may allow the clipboard only right after a press.
             StoryMsg::Copied { text, .. } => {
-                let name = file_name::of(self.cx.host.decoders(), &self.session().script(), "txt");
+                let name = file_name::of(&self.session().script(), "txt");
                 self.cx.download(name.clone(), text);
                 self.cx.note = Some(Note::StorySaved(name));
             }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::explain::facts::MissingResult;
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Rounded;
 pub use flotilla_simulator::explain::wording::command_with_result;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::ClientId;

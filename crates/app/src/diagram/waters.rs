@@ -4,7 +4,7 @@
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::sim::{Happening, Server, World};
 use flotilla_text::i18n::{Lang, say};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Waters {
@@ -75,7 +75,7 @@ pub(super) fn network_change(world: &World, lang: Lang) -> Option<String> {
     happenings.iter().find_map(|happening| {
         Some(match *happening {
             Happening::Partitioned(ref groups) => {
-                say!(lang, "partition {groups}", groups = joined(groups, " | "))
+                say!(lang, "partition {groups}", groups = join(groups, " | "))
             }
             Happening::Isolated(servers) => say!(lang, "isolate {servers}", servers),
             Happening::AllHealed | Happening::ChaosEnded => say!(lang, "heal"),

@@ -67,7 +67,7 @@ impl Question {
             uncorrected: None,
         };
 
-        match Reading::with_doubts(&question.text) {
+        match Reading::of(&question.text) {
             Ok(reading) => {
                 question.notes = reading.other_notes().cloned().collect();
                 question.premise = reading.premise;
@@ -121,5 +121,5 @@ fn corrections(logs: &Logs) -> Vec<(Correction, String)> {
 }
 
 pub const fn is_blank(why: &ReadingError) -> bool {
-    matches!(why.unreadable.problem, LogsProblem::Empty)
+    matches!(*why.problem, LogsProblem::Empty)
 }

@@ -1,6 +1,6 @@
 //! The points for each item of the homework, and the marks that count.
 
-use flotilla_course::grading::{MarkedExperiment, MarkedExport, Points};
+use flotilla_course::grading::{GradeExport, MarkedExperiment, Points};
 
 use super::Grades;
 
@@ -29,9 +29,13 @@ impl PointScheme {
         }
     }
 
-    pub fn export<'a>(&'a self, grades: &'a Grades, site: &'a str) -> MarkedExport<'a> {
-        MarkedExport {
-            grades: grades.export(&self.tasks, site),
+    pub fn export<'a>(&'a self, grades: &'a Grades, site: &'a str) -> GradeExport<'a> {
+        GradeExport {
+            assignment: &grades.assignment.scenario,
+            inbox: &grades.inbox,
+            rows: &grades.rows,
+            points: &self.tasks,
+            site,
             marked: &self.marked,
             kept_grades: &self.kept_grades,
         }

@@ -78,8 +78,7 @@ impl WatchedWork {
                 .any(|lesson| lesson.id == assignment.lesson.id)
         });
         let is_by_own = own_assignment.is_some();
-        let decoders = cx.host.decoders();
-        let mut inbox = Inbox::new(decoders);
+        let mut inbox = Inbox::default();
         inbox.add_links("link", &format!("#{address}"));
         let assignment = own_assignment.or_else(|| Assignment::of(&first));
         let Some((assignment, submission)) = assignment.zip(inbox.submissions().pop()) else {
@@ -90,9 +89,7 @@ impl WatchedWork {
         Ok(Some(Box::pin(async move {
             let pause = async || job.pause(0.5).await;
             let work = match check_assignment(&assignment.scenario, &pause).await {
-                Ok(()) => {
-                    GradedSubmission::of(&assignment.scenario, submission, decoders, &pause).await
-                }
+                Ok(()) => GradedSubmission::of(&assignment.scenario, submission, &pause).await,
                 Err(mistake) => GradedSubmission::refused(student, mistake),
             };
             job.finish(HomeworkVerdict {

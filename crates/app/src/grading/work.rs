@@ -6,8 +6,7 @@ use std::sync::Arc;
 
 use flotilla_course::draft::{FrozenWorksheet, HomeworkDraft, MatchingHomework, ReadyWorksheet};
 use flotilla_course::grading::{
-    ClassAnswers, GradeExport, GradedSubmission, Inbox, MAX_BYTES, Points, Problem, Roll,
-    Submission, check_assignment,
+    ClassAnswers, GradedSubmission, Inbox, MAX_BYTES, Problem, Roll, Submission, check_assignment,
 };
 use flotilla_simulator::scenario::lesson::Lesson;
 
@@ -69,16 +68,6 @@ impl Grades {
     pub fn has_problem(&self, row: usize) -> bool {
         self.rows[row].problems().next().is_some() || self.suspicious_answers(row).next().is_some()
     }
-
-    pub fn export<'a>(&'a self, points: &'a [Points], site: &'a str) -> GradeExport<'a> {
-        GradeExport {
-            assignment: &self.assignment.scenario,
-            inbox: &self.inbox,
-            rows: &self.rows,
-            points,
-            site,
-        }
-    }
 }
 
 pub struct ClassOutcome {
@@ -122,7 +111,7 @@ impl ClassJob {
         let mistake = check_assignment(&assignment.scenario, &pause).await.err();
         let inbox = match mistake {
             None => self.read_inputs().await,
-            Some(_) => Inbox::new(self.host.decoders()),
+            Some(_) => Inbox::default(),
         };
         let rows = self.grade(assignment, &inbox).await;
 
@@ -173,7 +162,7 @@ impl ClassJob {
     }
 
     async fn read_inputs(&self) -> Inbox {
-        let mut all = Inbox::new(self.host.decoders());
+        let mut all = Inbox::default();
         for input in &self.inputs {
             let inbox = match input.inbox.get() {
                 Some(inbox) => inbox,
@@ -188,27 +177,23 @@ impl ClassJob {
     }
 
     async fn read(&self, files: &[UserFile]) -> Inbox {
-        let mut inbox = Inbox::new(self.host.decoders());
+        let mut inbox = Inbox::default();
         for (place, file) in files.iter().enumerate() {
             if inbox.refusal().is_some() {
                 break;
             }
             let done = READ * place as f64 / files.len() as f64;
-            let inflate = async |packed: &[u8], most| {
-                self.job.pause(done).await;
-                self.host.inflate(packed, most).await
-            };
+            let pause = async || self.job.pause(done).await;
             match (file.read)(MAX_BYTES + 1).await {
-                Some(bytes) => inbox.add_file(&file.path, &bytes, &inflate).await,
+                Some(bytes) => inbox.add_file(&file.path, &bytes, &pause).await,
                 None => inbox.add_unread(&file.path, Problem::Unreadable(file.path.clone())),
             }
-            self.job.pause(done).await;
+            pause().await;
         }
         inbox
     }
 
     async fn grade(&self, assignment: &Assignment, inbox: &Inbox) -> Vec<GradedSubmission> {
-        let decoders = self.host.decoders();
         let submissions = inbox.submissions();
         let count = submissions.len();
 
@@ -219,8 +204,7 @@ impl ClassJob {
             if self.finished.borrow()[place].submission != submission {
                 let share = place as f64 / count as f64;
                 let pause = async || self.job.pause(READ + (GRADED - READ) * share).await;
-                let row =
-                    GradedSubmission::of(&assignment.scenario, submission, decoders, &pause).await;
+                let row = GradedSubmission::of(&assignment.scenario, submission, &pause).await;
                 self.finished.borrow_mut()[place] = row;
             }
         }
@@ -231,7 +215,7 @@ impl ClassJob {
     }
 
     async fn mark_repetitions(&self, rows: &mut [GradedSubmission]) {
-        let roll = Roll::new(rows, self.host.decoders());
+        let roll = Roll::new(rows);
         let mut repetitions = Vec::new();
         for place in 0..rows.len() {
             repetitions.push(roll.repetitions(place));

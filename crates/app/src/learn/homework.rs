@@ -536,7 +536,7 @@ impl Homework {
         if let Ok(address) = encode(&work) {
             cx.effects.push(PageEffect::CopyLink { address, purpose });
         } else if let Some(file) = encode_file(&work) {
-            let name = file_name::of_work(cx.host.decoders(), &self.student.name);
+            let name = file_name::of_work(&self.student.name);
             cx.download(name.clone(), file);
             self.hand_in = Some(HandIn::Saved(name));
         } else {

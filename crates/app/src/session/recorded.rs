@@ -4,11 +4,11 @@ use std::fmt;
 use std::ops::Range;
 use std::rc::Rc;
 
-use flotilla_text::util::joined::joined;
 use flotilla_trace::{
     self as trace, CheckedRun, FailureSign, Finding, FindingKind, MAX_TRACE_LINES, PaperRule,
     RecordedFact, SourceLine, Trace, TraceRemark, Verdict,
 };
+use itertools::join;
 
 /// A file of a log. The page shows its lines, also those that are no events.
 pub struct LogFile {
@@ -59,7 +59,7 @@ pub struct CheckedLog {
 }
 
 pub fn file_names(files: &[LogFile]) -> String {
-    joined(files.iter().map(|file| &file.name), ", ")
+    join(files.iter().map(|file| &file.name), ", ")
 }
 
 /// One run of a log.

@@ -16,7 +16,6 @@ use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::{App, Msg, MsgOutcome, ScriptCall};
 use flotilla_course::draft::FrozenWorksheet;
-use flotilla_course::grading::Decoders;
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::scenario::{Step, Verb};
 use flotilla_simulator::sim::Config;
@@ -126,17 +125,6 @@ impl PageHost for TabHost {
             Ok(project_file(&format!("crates/course/frozen/{name}")))
         };
         Box::pin(async { text })
-    }
-
-    fn decoders(&self) -> Decoders {
-        Decoders {
-            windows_1252: |bytes| String::from_utf8_lossy(bytes).into_owned(),
-            decompose: str::to_owned,
-        }
-    }
-
-    fn inflate(&self, _: &[u8], _: usize) -> LocalFuture<Option<Vec<u8>>> {
-        Box::pin(async { None })
     }
 }
 

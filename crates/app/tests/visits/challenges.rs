@@ -11,6 +11,7 @@ use flotilla_course::{CHALLENGES, RULE_CHALLENGES, grade_link};
 use flotilla_raft::{LogIndex, Term, Time};
 use flotilla_rules::{RuleSet, RuleVerdict};
 use flotilla_simulator::check::Guarantee;
+use flotilla_simulator::explain::narration::Sentence;
 use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::lesson::Task;
 use flotilla_simulator::scenario::{
@@ -375,8 +376,11 @@ fn an_old_headline_does_not_return() {
     let mut tab = open(CHALLENGES.id, "an-old-entry");
     time_out(&mut tab, 2);
     step(&mut tab, 9);
-    let line = tab.app.session().view().narration.line;
-    assert!(matches!(*line, Line::WaitsForOwnTerm(..)), "{line:?}");
+    let said = tab.app.session().view().narration.sentence;
+    assert!(
+        matches!(*said, Sentence::Line(Line::WaitsForOwnTerm(..))),
+        "{said}"
+    );
 }
 
 #[test]

@@ -8,8 +8,8 @@ use flotilla_app::Msg;
 use flotilla_app::host::UserFile;
 use flotilla_course::grading::doubt_about_dates;
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
 use flotilla_timeline::share::CRC_32;
+use itertools::join;
 use test_support::Random;
 
 use crate::browser::Tab;
@@ -120,7 +120,7 @@ fn worksheet(edition: usize, has_links: bool) -> Dropped {
         let link = LINKS[edition].get(place);
         let day = DAYS[if name == "Cy" { OLD } else { edition }];
         let date = link.map_or("-".to_owned(), |_| format!("{day} December 2026 9:00 AM"));
-        let link = joined(link.iter().filter(|_| has_links), "");
+        let link = join(link.iter().filter(|_| has_links), "");
         text += &format!("Participant 10{place},{name},Submitted,,10.00,Yes,{date},{link},-,\n");
     }
     vec![("sheet.csv".to_owned(), text.into())]
@@ -151,7 +151,7 @@ fn results(drops: &[Dropped]) -> (Vec<usize>, Vec<String>) {
         .clone();
     rows.sort_by_key(|row| row.student.clone());
     rows.iter()
-        .map(|row| (row.met(), joined(row.problems(), " ")))
+        .map(|row| (row.met(), join(row.problems(), " ")))
         .unzip()
 }
 

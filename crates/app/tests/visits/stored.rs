@@ -26,7 +26,7 @@ use flotilla_simulator::scenario::lesson::{RuleSwitch, Task};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{OperationRecord, Outcome, Server};
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use serde_json::{Value, json};
 use test_support::assert_facts;
 
@@ -137,7 +137,7 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
         "view" => json!(session.presentation().panel),
         "handout" => {
             let rows = app.slides()?.handout().rows;
-            json!(joined(
+            json!(join(
                 rows.iter().map(|row| row.slide.title(Lang::English)),
                 " "
             ))
@@ -221,7 +221,7 @@ fn slide(tab: &Tab) -> Option<Value> {
     let show = tab.app.slides()?;
     Some(match &show.shown()?.item.content {
         OutlineContent::Text { title, lines, .. } => {
-            json!({ "rule": joined([title].into_iter().chain(lines).map(|line| line.get(Lang::English)), " ") })
+            json!({ "rule": join([title].into_iter().chain(lines).map(|line| line.get(Lang::English)), " ") })
         }
         OutlineContent::Diagram { id, .. } => json!({ "diagram": id }),
         OutlineContent::Figure(figure) => {
@@ -244,7 +244,7 @@ fn log(server: &Server) -> String {
         };
         format!("{}:{}:{command}", index.0, entry.term.0)
     });
-    joined(entries, " ")
+    join(entries, " ")
 }
 
 fn operation(record: &OperationRecord) -> Value {
@@ -271,7 +271,7 @@ fn exam(tab: &Tab) -> Option<Value> {
     let answered = tab.app.exam().answered(tab.app.screen())?;
     let answers = &answered.answers;
     let name = |(index, term): (u64, &Term)| format!("{index}:{}", term.0);
-    let log = |terms: &Vec<Term>| joined((1..).zip(terms).map(name), " ");
+    let log = |terms: &Vec<Term>| join((1..).zip(terms).map(name), " ");
     let fates = answers.entries.iter().map(|answer| {
         let entry = answer.entry;
         (name((entry.index.0, &entry.term)), answer.fate.name())

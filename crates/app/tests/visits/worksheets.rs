@@ -22,6 +22,7 @@ use flotilla_timeline::share::{decode, encode_file};
 
 use crate::browser::{Browser, Tab, node, project_file};
 use crate::homework::press;
+use crate::marking::saved;
 
 /// The most presses of *Step* that one sentence may ask for.
 const MAX_HOPS: usize = 12;
@@ -335,8 +336,8 @@ fn lecturer_reads_the_answer_as_text_beside_its_run() {
     );
     answer(&mut student, " =1+1, \"so\"\n\u{1b}");
     press(&mut student, CardMsg::HandIn("Ana".into()));
-    let grades = grade(&mut lecturer, &format!("#{}", student.clipboard));
-    let table = grades.export(&[], "").csv(b',');
+    grade(&mut lecturer, &format!("#{}", student.clipboard));
+    let table = saved(&mut lecturer, None);
     let expected = "student,met,problems,experiment,link,source,listed\nAna,0,,\"'=1+1, \"\"so\"\"\n\\u{1b}\",#1.";
     assert!(table.contains(expected), "{table}");
     lecturer.send(Msg::Grading(GradingMsg::WatchRow(0, None)));
@@ -549,7 +550,7 @@ fn a_file_is_found_in_any_mail() {
                 .eq(names.split(' ')),
             "{path}"
         );
-        assert!(grades.export(&[], "").csv(b',').contains(",\"one;'=3+3\","));
+        assert!(saved(&mut lecturer, None).contains(",\"one;'=3+3\","));
     }
 
     lecturer.drop_file("report.pdf", "%PDF-1.4\n1 0 obj\n");

@@ -6,8 +6,9 @@ use std::path::Path;
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use flotilla_text::i18n::Lang::English;
 use flotilla_text::i18n::paragraph;
-use flotilla_text::util::joined::joined;
+use flotilla_timeline::share::CRC_32;
 use flotilla_trace::{CodePlace, Evidence, FailureSign, Finding, FindingKind, RecordedFact, Trace};
+use itertools::join;
 use textwrap::{Options, WordSplitter};
 
 use crate::files;
@@ -194,7 +195,7 @@ impl Diagnostics<'_> {
             .flat_map(|root| PACKAGE_FOLDERS.map(|folder| root.join(folder).join(file)))
             .filter(|path| path.extension() == Some("go".as_ref()) && path.is_file())
             .filter_map(|path| files::bytes(&path, MAX_SOURCE_BYTES).ok())
-            .find(|bytes| crc32fast::hash(bytes) == checksum)?;
+            .find(|bytes| CRC_32.checksum(bytes) == checksum)?;
         let text = String::from_utf8_lossy(&bytes);
         let line = text.lines().nth(number.checked_sub(1)?)?;
         // One space for each tab keeps the column, and leaves room for the values.
@@ -207,7 +208,7 @@ fn without_indent(code: &str) -> Range<usize> {
 }
 
 fn list(operands: &[(String, String)]) -> String {
-    joined(
+    join(
         operands
             .iter()
             .map(|(expression, value)| format!("{expression} is {value}")),

@@ -6,8 +6,8 @@ use flotilla_locales::key;
 use flotilla_simulator::scenario::{RawTable, RawValue, Run, Scenario};
 use flotilla_simulator::sim::{Server, World};
 use flotilla_text::i18n::{Lang, paragraph, say};
-use flotilla_text::util::joined::joined;
 use flotilla_timeline::share::{ShareError, SharedRun, encode};
+use itertools::join;
 
 use super::item::card_at;
 use super::{DraftItem, HomeworkDraft, ItemField};
@@ -158,7 +158,7 @@ fn fate_of_entry(owner: &Server, running: &[&Server], lang: Lang) -> AskWithAnsw
     let index = owner.log().last_index().0;
     let term = owner.log().last_term().0;
     let stores = |server: &Server| format!("entry.{}.{index} = {term}", server.id());
-    let all_store = joined(running.iter().map(|server| stores(server)), ", ");
+    let all_store = join(running.iter().map(|server| stores(server)), ", ");
 
     let answers = vec![
         answer(

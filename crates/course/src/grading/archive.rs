@@ -1,8 +1,9 @@
-//! Lists the files of a ZIP archive. The caller inflates them, because a browser has its own code for that.
+//! Lists the files of a ZIP archive, and unpacks them.
 
 use std::ops::Range;
 
 use flotilla_timeline::share::CRC_32;
+use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use rawzip::{CompressionMethod, ZipArchive};
 
 use super::dates::FileDate;
@@ -59,11 +60,7 @@ impl ArchiveEntry {
         self.packed.len().max(self.size as usize)
     }
 
-    pub(super) async fn unpack(
-        &self,
-        archive: &[u8],
-        inflate: &impl AsyncFn(&[u8], usize) -> Option<Vec<u8>>,
-    ) -> Result<Vec<u8>, Problem> {
+    pub(super) fn unpack(&self, archive: &[u8]) -> Result<Vec<u8>, Problem> {
         if self.size > MAX_ENTRY_BYTES as u64 {
             return Err(Problem::TooLarge(self.path.clone(), MAX_ENTRY_BYTES));
         }
@@ -71,7 +68,9 @@ impl ArchiveEntry {
             (CompressionMethod::STORE, Some(packed)) if packed.len() as u64 == self.size => {
                 Some(packed.to_vec())
             }
-            (CompressionMethod::DEFLATE, Some(packed)) => inflate(packed, self.size as usize).await,
+            (CompressionMethod::DEFLATE, Some(packed)) => {
+                decompress_to_vec_with_limit(packed, self.size as usize).ok()
+            }
             _ => None,
         };
         // An encrypted file fails this check, too.

@@ -4,14 +4,12 @@
 use std::collections::BTreeSet;
 
 use flotilla_text::i18n::{self, Lang, paragraph, say};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::canvas::NOT_TO_GRADE;
 use super::list::ChangedRow;
 use super::table::outcome;
-use super::{
-    GradeExport, GradeReplacement, GradebookColumn, List, MarkedExport, Points, printable,
-};
+use super::{GradeExport, GradeReplacement, GradebookColumn, List, Points, printable};
 
 /// Begins Flotilla's part of a feedback. The lecturer's own comment before it stays.
 const FEEDBACK_MARK: &str = "Results from Flotilla. ";
@@ -178,26 +176,9 @@ impl List {
 }
 
 impl GradeExport<'_> {
-    /// Like [`Self::completed_list`], without a column of Canvas and without feedback.
-    pub fn list(&self, position: usize, separator: u8) -> Vec<u8> {
-        self.completed_list(position, ListChoices::default(), separator)
-    }
-
-    /// The bytes of one of the inbox's lists, with the results. A list of one column gets `separator`.
-    pub fn completed_list(&self, position: usize, choices: ListChoices, separator: u8) -> Vec<u8> {
-        self.unmarked().completed_list(position, choices, separator)
-    }
-
-    /// Names the columns that [`Self::completed_list`] fills and appends, and counts what the lecturer should check.
-    pub fn describe_list(&self, position: usize, choices: ListChoices, lang: Lang) -> String {
-        self.unmarked().describe_list(position, choices, lang)
-    }
-}
-
-impl MarkedExport<'_> {
-    /// See [`GradeExport::completed_list`].
-    pub fn completed_list(&self, position: usize, choices: ListChoices, separator: u8) -> Vec<u8> {
-        let list = &self.grades.inbox.lists[position];
+    /// One of the inbox's lists, with the results. A list of one column gets `separator`.
+    pub fn completed_list(&self, position: usize, choices: ListChoices, separator: u8) -> String {
+        let list = &self.inbox.lists[position];
         let targets = list.targets(choices);
         // Canvas takes every further column for a new assignment.
         let adds_columns = list.gradebook.is_none();
@@ -224,7 +205,7 @@ impl MarkedExport<'_> {
         }
 
         let separator = list.separator.unwrap_or(separator);
-        list.changed(changes, separator, self.grades.inbox.decoders)
+        list.changed(changes, separator)
     }
 
     /// The student's new grade and feedback, each with its column.
@@ -247,7 +228,7 @@ impl MarkedExport<'_> {
             replaced.push((column, points.to_string().replace('.', sign)));
         }
         if let Some(column) = targets.feedback
-            && self.grades.rows[row].has_grade()
+            && self.rows[row].has_grade()
             && !self.awaits_mark(row)
         {
             replaced.push((column, self.feedback(row, &cells[column])));
@@ -257,10 +238,10 @@ impl MarkedExport<'_> {
 
     /// The grades in the list that differ from the new ones. Moodle keeps a locked grade, whatever the list says.
     pub fn replacements(&self, position: usize, choices: ListChoices) -> Vec<GradeReplacement> {
-        let list = &self.grades.inbox.lists[position];
+        let list = &self.inbox.lists[position];
         let targets = list.targets(choices);
         self.rows_of(position)
-            .filter(|&(_, row)| !self.grades.rows[row].submission.is_locked)
+            .filter(|&(_, row)| !self.rows[row].submission.is_locked)
             .filter_map(|(place, row)| {
                 self.replacement(list, row, &list.rows[place].cells, &targets)
             })
@@ -275,7 +256,7 @@ impl MarkedExport<'_> {
         targets: &Targets,
     ) -> Option<GradeReplacement> {
         let (column, points) = self.grade(row, cells, targets)?;
-        let row = &self.grades.rows[row];
+        let row = &self.rows[row];
         GradeReplacement::of(
             row,
             list.title(column),
@@ -285,9 +266,9 @@ impl MarkedExport<'_> {
         )
     }
 
-    /// See [`GradeExport::describe_list`].
+    /// Names the columns that [`Self::completed_list`] fills and appends, and counts what the lecturer should check.
     pub fn describe_list(&self, position: usize, choices: ListChoices, lang: Lang) -> String {
-        let list = &self.grades.inbox.lists[position];
+        let list = &self.inbox.lists[position];
         let targets = list.targets(choices);
 
         let file = &list.path;
@@ -342,7 +323,7 @@ impl MarkedExport<'_> {
         });
 
         let listed = BTreeSet::from_iter(self.rows_of(position).map(|(_, row)| row));
-        let count = self.grades.rows.len() - listed.len();
+        let count = self.rows.len() - listed.len();
         if count > 0 {
             sentences.push(say!(
                 lang,
@@ -360,7 +341,7 @@ impl MarkedExport<'_> {
     }
 
     fn describe_grades(&self, position: usize, targets: &Targets, lang: Lang) -> Vec<String> {
-        let list = &self.grades.inbox.lists[position];
+        let list = &self.inbox.lists[position];
         let mut replaced: usize = 0;
         let mut troubled = 0;
         let mut locked = 0;
@@ -372,10 +353,10 @@ impl MarkedExport<'_> {
             }
             match self.replacement(list, row, cells, targets) {
                 Some(replacement) if replacement.is_declined => continue,
-                Some(_) => replaced += usize::from(!self.grades.rows[row].submission.is_locked),
+                Some(_) => replaced += usize::from(!self.rows[row].submission.is_locked),
                 None => {}
             }
-            troubled += usize::from(self.grades.rows[row].problems().next().is_some());
+            troubled += usize::from(self.rows[row].problems().next().is_some());
         }
 
         let mut sentences = Vec::new();
@@ -420,7 +401,7 @@ impl MarkedExport<'_> {
 
     /// For each submission of a list, its position among the list's rows, and among the rows of the table.
     fn rows_of(&self, position: usize) -> impl Iterator<Item = (usize, usize)> {
-        let rows = self.grades.rows.iter().enumerate();
+        let rows = self.rows.iter().enumerate();
         rows.flat_map(move |(index, row)| {
             let listed = row
                 .submission
@@ -442,13 +423,13 @@ impl MarkedExport<'_> {
 
     /// The student reads this, so it has their numbers of the items, and no problems: those may name other students.
     fn feedback(&self, index: usize, old: &str) -> String {
-        let assignment = self.grades.assignment;
+        let assignment = self.assignment;
         let cards = assignment.lesson.iter().flat_map(|lesson| &lesson.cards);
         let items = cards.filter_map(|card| {
             let result = self
                 .task_feedback(index, &card.id)
                 .or_else(|| self.answer_feedback(index, &card.id))?;
-            let number = self.grades.rows[index].number_as_seen(&card.id, assignment);
+            let number = self.rows[index].number_as_seen(&card.id, assignment);
             Some(format!("Item {number}: {result}"))
         });
 
@@ -458,13 +439,13 @@ impl MarkedExport<'_> {
             .unwrap_or_default()
             .trim_end();
         let space = if comment.is_empty() { "" } else { " " };
-        format!("{comment}{space}{FEEDBACK_MARK}{}", joined(items, " "))
+        format!("{comment}{space}{FEEDBACK_MARK}{}", join(items, " "))
     }
 
     fn task_feedback(&self, index: usize, card: &str) -> Option<String> {
-        let mut tasks = self.grades.rows[index].graded.iter().enumerate();
+        let mut tasks = self.rows[index].graded.iter().enumerate();
         let (task, graded) = tasks.find(|(_, graded)| graded.card == card)?;
-        let points = self.grades.points.get(task).map(|&most| {
+        let points = self.points.get(task).map(|&most| {
             let earned = if graded.is_met() { most } else { Points(0) };
             format!(" (points: {earned} of {most})")
         });

@@ -8,16 +8,14 @@ use flotilla_timeline::share::{FILE_HEADING, is_work_file};
 
 use super::dates::FileDate;
 use super::downloads::Download;
-use super::encoding::{Decoded, decode};
+use super::encoding::{HandedInText, decode};
 use super::join::join;
 use super::limits::Usage;
 use super::links::{
     fragments, has_link, has_page_address, has_work, unwrapped, without_work_files, work_files,
 };
 use super::platform::{self, CANVAS_ENDS, MOODLE_MARK, Platform, file_name};
-use super::{
-    Decoders, FileRemark, GradingLimit, List, Markbook, Problem, Submission, archive, roster,
-};
+use super::{FileRemark, GradingLimit, List, Markbook, Problem, Submission, archive, roster};
 
 /// The largest file, also for an archive.
 pub const MAX_BYTES: usize = 256 << 20;
@@ -25,9 +23,8 @@ const WORKBOOKS: [&str; 3] = ["xlsx", "xls", "ods"];
 const TABLES: [&str; 2] = ["csv", "tsv"];
 const WEB_PAGES: [&str; 2] = ["html", "htm"];
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct Inbox {
-    pub(super) decoders: Decoders,
     submissions: Vec<Submission>,
     pub lists: Vec<List>,
     pub remarks: Vec<FileRemark>,
@@ -89,28 +86,13 @@ fn is_scenario(path: &str, text: &str) -> bool {
 }
 
 impl Inbox {
-    pub const fn new(decoders: Decoders) -> Self {
-        Self {
-            decoders,
-            submissions: Vec::new(),
-            lists: Vec::new(),
-            remarks: Vec::new(),
-            mark_files: Vec::new(),
-            downloads: 0,
-            folders: BTreeMap::new(),
-            archive_date: None,
-            usage: Usage::NOTHING,
-            refusal: None,
-        }
-    }
-
     /// The limit that the files exceed. Then the inbox is empty, and takes no more.
     pub const fn refusal(&self) -> Option<&Problem> {
         self.refusal.as_ref()
     }
 
     fn refuse(&mut self, problem: Problem) {
-        *self = Self::new(self.decoders);
+        *self = Self::default();
         self.remarks.push(FileRemark::Unread(problem.clone()));
         self.refusal = Some(problem);
     }
@@ -178,13 +160,8 @@ impl Inbox {
         });
     }
 
-    /// Adds a file, or the files of an archive. `inflate` undoes raw deflate, and gives up beyond this number of bytes.
-    pub async fn add_file(
-        &mut self,
-        path: &str,
-        bytes: &[u8],
-        inflate: &impl AsyncFn(&[u8], usize) -> Option<Vec<u8>>,
-    ) {
+    /// Adds a file, or the files of an archive. It awaits `pause` after each of those.
+    pub async fn add_file(&mut self, path: &str, bytes: &[u8], pause: &impl AsyncFn()) {
         if bytes.len() > MAX_BYTES {
             return self.add_unread(path, Problem::TooLarge(path.to_owned(), MAX_BYTES));
         }
@@ -203,7 +180,7 @@ impl Inbox {
             unpacked: entries
                 .iter()
                 .fold(0, |sum, entry| entry.cost().saturating_add(sum)),
-            ..Usage::NOTHING
+            ..Usage::default()
         };
         if !self.admit(path, usage) {
             return;
@@ -220,13 +197,14 @@ impl Inbox {
         self.archive_date = of_students.filter_map(|entry| entry.date).max();
         let outer_folders = std::mem::take(&mut self.folders);
         for entry in entries {
-            match entry.unpack(bytes, inflate).await {
+            match entry.unpack(bytes) {
                 Ok(bytes) => self.add_bytes(&entry.path, &bytes, true),
                 Err(problem) => self.add_unread(&entry.path, problem),
             }
             if self.refusal.is_some() {
                 return;
             }
+            pause().await;
         }
         self.folders = outer_folders;
         self.archive_date = None;
@@ -262,7 +240,7 @@ impl Inbox {
         let more = Usage {
             files: 1,
             text: works.map(|work| work.len()).sum(),
-            ..Usage::NOTHING
+            ..Usage::default()
         };
         if self.admit(&submission.source, more) {
             self.submissions.push(submission);
@@ -279,7 +257,7 @@ impl Inbox {
         }
 
         let is_pdf = bytes.starts_with(b"%PDF-");
-        let problem = match decode(path, bytes, self.decoders) {
+        let problem = match decode(path, bytes) {
             Err(_) if is_pdf => Problem::NoText(path.to_owned()),
             Ok(file) if is_pdf && !has_work(&file.text) => Problem::NoText(path.to_owned()),
             Err(_) if platform::student(path, "").is_some() => Problem::NoText(path.to_owned()),
@@ -291,9 +269,7 @@ impl Inbox {
         self.add_unread(path, problem);
     }
 
-    fn add_text(&mut self, path: &str, file: Decoded, is_unpacked: bool) {
-        self.remarks.extend(file.remark.clone());
-
+    fn add_text(&mut self, path: &str, file: HandedInText, is_unpacked: bool) {
         let text = &file.text;
         let student = platform::student(path, text);
         if student.is_none() && Markbook::is_meant_by(text) {
@@ -330,7 +306,11 @@ impl Inbox {
         {
             return self.add_work_files(path, text);
         } else {
-            return self.add_list(path, file);
+            let guess = file
+                .guessed
+                .map(|name| FileRemark::GuessedEncoding(path.to_owned(), name));
+            self.remarks.extend(guess);
+            return self.add_list(path, file.text);
         }
 
         submission.is_named_by_file = submission.unsigned.is_empty();
@@ -341,7 +321,7 @@ impl Inbox {
         let more = Usage {
             files: 1,
             text: text.len(),
-            ..Usage::NOTHING
+            ..Usage::default()
         };
         if self.admit(path, more) {
             self.mark_files.push((path.to_owned(), text));
@@ -373,22 +353,19 @@ impl Inbox {
 
         let rest = without_work_files(text);
         if has_link(&rest) {
-            match decode(path, rest.as_bytes(), self.decoders) {
-                Ok(file) => self.add_list(path, file),
-                Err(why) => self.add_unread(path, Problem::Other(why)),
-            }
+            self.add_list(path, rest);
         }
     }
 
-    fn add_list(&mut self, path: &str, file: Decoded) {
-        let list = match List::read(path, file, self.decoders) {
+    fn add_list(&mut self, path: &str, text: String) {
+        let list = match List::read(path, text) {
             Ok(list) => list,
             Err(limit) => return self.refuse(Problem::OverLimit(path.to_owned(), limit)),
         };
         let more = Usage {
             files: 1,
             unpacked: 0,
-            text: list.file.text.len(),
+            text: list.text.len(),
             rows: list.rows.len(),
             cells: list.rows.iter().map(|row| row.cells.len()).sum(),
         };
@@ -404,7 +381,7 @@ impl Inbox {
     /// All submissions in the order of their files. The files of one student in Canvas or Moodle make one submission,
     /// together with their row in the platform's list. A later download replaces an earlier one.
     pub fn submissions(&self) -> Vec<Submission> {
-        let mut all = join(&self.submissions, &self.lists, self.decoders);
+        let mut all = join(&self.submissions, &self.lists);
         name_by_files(&mut all);
         all
     }

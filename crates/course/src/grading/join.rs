@@ -6,24 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::downloads::{by_download, counted};
 use super::person::letters;
 use super::platform::{Account, Platform};
-use super::{Decoders, List, Problem, Submission, moodle};
+use super::{List, Problem, Submission, moodle};
 
 /// The name of every student in an English download of Moodle with anonymous marking.
 const ANONYMOUS: &str = "participant";
 
 /// Keeps the order of the rows, and of the files that belong to no row.
-pub(super) fn join(
-    submissions: &[Submission],
-    lists: &[List],
-    decoders: Decoders,
-) -> Vec<Submission> {
+pub(super) fn join(submissions: &[Submission], lists: &[List]) -> Vec<Submission> {
     let mut copies = by_account(submissions);
     let mut all = Vec::from_iter(
         copies
             .iter()
             .map(|copies| latest_row(copies, lists).unwrap_or_else(|| counted(copies))),
     );
-    let register = Register::new(&all, lists, decoders);
+    let register = Register::new(&all, lists);
 
     let mut is_joined = vec![false; all.len()];
     for place in 0..all.len() {
@@ -132,7 +128,6 @@ fn latest_row(copies: &[Submission], lists: &[List]) -> Option<Submission> {
 
 /// Finds rows by their positions among the submissions. Its keys are the [`letters`] of names.
 struct Register {
-    decoders: Decoders,
     /// The platforms whose list is there.
     platforms: BTreeSet<Platform>,
     by_number: BTreeMap<(Platform, String), Vec<usize>>,
@@ -144,9 +139,8 @@ struct Register {
 }
 
 impl Register {
-    fn new(all: &[Submission], lists: &[List], decoders: Decoders) -> Self {
+    fn new(all: &[Submission], lists: &[List]) -> Self {
         let mut register = Self {
-            decoders,
             platforms: BTreeSet::new(),
             by_number: BTreeMap::new(),
             by_group: BTreeMap::new(),
@@ -161,7 +155,7 @@ impl Register {
 
         for list in lists.iter().filter(|list| list.worksheet.is_some()) {
             let word = list.rows.last().and_then(moodle::participant);
-            let word = word.map(|(word, _)| letters(word, decoders));
+            let word = word.map(|(word, _)| letters(word));
             register.anonymous.extend(word);
         }
         // Without a worksheet, the word of another language shows itself by being everybody's name.
@@ -176,18 +170,18 @@ impl Register {
             self.platforms.insert(account.platform);
             let number = (account.platform, account.number.clone());
             self.by_number.entry(number).or_default().push(place);
-            let group = letters(&submission.group, self.decoders);
+            let group = letters(&submission.group);
             if !group.is_empty() {
                 self.by_group.entry(group).or_default().push(place);
             }
         } else if account.platform == Platform::Moodle {
-            let name = letters(&account.name, self.decoders);
+            let name = letters(&account.name);
             *self.namesakes.entry(name).or_default() += 1;
         }
     }
 
     fn is_anonymous(&self, account: &Account) -> bool {
-        let name = letters(&account.name, self.decoders);
+        let name = letters(&account.name);
         account.platform == Platform::Moodle && self.anonymous.contains(&name)
     }
 
@@ -200,7 +194,7 @@ impl Register {
             return Err(Problem::Anonymous);
         }
 
-        let name = letters(&account.name, self.decoders);
+        let name = letters(&account.name);
         if account.platform == Platform::Moodle
             && let Some(members) = self.by_group.get(&name)
         {
@@ -226,7 +220,7 @@ impl Register {
     /// `name` has the [`letters`] of the name in a file's path.
     fn name_agrees(&self, name: &str, platform: Platform, row: &Submission) -> bool {
         let listed = row.account.as_ref().map_or("", |account| &account.name);
-        let listed = letters(listed, self.decoders);
+        let listed = letters(listed);
         match platform {
             // Older versions put the group before the name.
             Platform::Moodle => self

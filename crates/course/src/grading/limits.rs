@@ -65,7 +65,7 @@ impl GradingLimit {
 }
 
 /// The amounts that count for the class as a whole.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Usage {
     pub files: usize,
     pub unpacked: usize,
@@ -75,14 +75,6 @@ pub(super) struct Usage {
 }
 
 impl Usage {
-    pub(super) const NOTHING: Self = Self {
-        files: 0,
-        unpacked: 0,
-        text: 0,
-        rows: 0,
-        cells: 0,
-    };
-
     pub(super) fn add(&mut self, more: Self) -> Result<(), GradingLimit> {
         for (limit, used, more) in [
             (GradingLimit::Files, &mut self.files, more.files),

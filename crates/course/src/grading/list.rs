@@ -6,10 +6,9 @@ use flotilla_text::util::csv;
 
 use super::columns::{self, Column};
 use super::dates::FileDate;
-use super::encoding::Decoded;
 use super::links::{FILLER, fragments, has_link, has_work, with_fillers};
-use super::person::words;
-use super::{Decoders, Gradebook, GradingLimit, Worksheet, moodle};
+use super::person::{without_accents, words};
+use super::{Gradebook, GradingLimit, Worksheet, moodle};
 
 const SEPARATORS: [u8; 3] = [b'\t', b';', b','];
 /// Excel ends lines with `\r` alone in "CSV (Macintosh)".
@@ -28,7 +27,8 @@ pub struct List {
     pub gradebook: Option<Gradebook>,
     /// The latest date in Moodle's worksheet.
     pub(super) date: Option<FileDate>,
-    pub(super) file: Decoded,
+    /// The whole file.
+    pub(super) text: String,
     /// Empty rows are left out.
     pub(super) rows: Vec<ListRow>,
     /// The rows below the last student, such as "Total". They are not among `rows`.
@@ -61,8 +61,8 @@ impl ListRow {
     }
 
     /// `true` if the row has a word such as "Total", and no other words.
-    fn is_summary(&self, decoders: Decoders) -> bool {
-        let words = words(&decoders.plain(&self.cells.join(" ")));
+    fn is_summary(&self) -> bool {
+        let words = words(&without_accents(&self.cells.join(" ")));
         let mut words = words
             .iter()
             .filter(|word| word.contains(char::is_alphabetic))
@@ -81,18 +81,14 @@ impl ListRow {
 }
 
 impl List {
-    pub(super) fn read(
-        path: &str,
-        file: Decoded,
-        decoders: Decoders,
-    ) -> Result<Self, GradingLimit> {
-        let text = with_fillers(&file.text);
-        let separator = separator(&text.replace(FILLER, ""));
-        let mut rows = read_rows(&text, &file.text, separator.unwrap_or(b','))?;
+    pub(super) fn read(path: &str, text: String) -> Result<Self, GradingLimit> {
+        let filled = with_fillers(&text);
+        let separator = separator(&filled.replace(FILLER, ""));
+        let mut rows = read_rows(&filled, &text, separator.unwrap_or(b','))?;
 
         let mut summaries = Vec::new();
         while rows.len() > 1
-            && let Some(row) = rows.pop_if(|row| row.is_summary(decoders))
+            && let Some(row) = rows.pop_if(|row| row.is_summary())
         {
             summaries.insert(0, row);
         }
@@ -103,7 +99,7 @@ impl List {
             None => {
                 let mut plain = rows.clone();
                 for cell in plain.iter_mut().flat_map(|row| &mut row.cells) {
-                    *cell = decoders.plain(cell);
+                    *cell = without_accents(cell);
                 }
                 columns::find(&plain)
             }
@@ -133,7 +129,7 @@ impl List {
             worksheet,
             gradebook,
             date: worksheet.and_then(|sheet| sheet.last_change(&rows[first_student..])),
-            file,
+            text,
             rows,
             summaries,
             first_student,
@@ -156,13 +152,10 @@ impl List {
         self.rows.len() - self.first_student
     }
 
-    /// The bytes of the list with these changes. Short rows are filled up before cells are added.
-    pub(super) fn changed(
-        &self,
-        mut changes: Vec<ChangedRow>,
-        separator: u8,
-        decoders: Decoders,
-    ) -> Vec<u8> {
+    /// The list with these changes. Short rows are filled up before cells are added.
+    ///
+    /// It begins with a byte order mark, without which Excel takes UTF-8 for another encoding. Moodle and Canvas accept one.
+    pub(super) fn changed(&self, mut changes: Vec<ChangedRow>, separator: u8) -> String {
         changes.sort_by_key(|change| change.place);
         let table = &self.rows[self.first_student.saturating_sub(1)..];
         let width = table.iter().map(|row| row.cells.len()).max().unwrap_or(0);
@@ -182,7 +175,15 @@ impl List {
                 edits.push((end..end, self.write_cells(cells, separator)));
             }
         }
-        self.file.edited(&edits, decoders)
+
+        let mut list = String::from('\u{feff}');
+        let mut copied = 0;
+        for (old, new) in edits {
+            list += &self.text[copied..old.start];
+            list += &new;
+            copied = old.end;
+        }
+        list + &self.text[copied..]
     }
 
     fn write_cells(&self, mut cells: Vec<String>, separator: u8) -> String {

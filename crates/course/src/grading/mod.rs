@@ -2,7 +2,7 @@
 //!
 //! [`check_assignment`] comes first. An [`Inbox`] finds a [`Submission`] for each student in the files that were handed
 //! in. [`GradedSubmission::of`] grades one, [`Roll`] compares it with the others, and [`GradeExport`] writes the results.
-//! The caller reads the files, and lends its [`Decoders`].
+//! The caller reads the files.
 
 mod archive;
 mod assignment;
@@ -41,7 +41,6 @@ pub(crate) use change::card_texts;
 pub use choices::GradeChoices;
 pub use completion::ListChoices;
 pub use completion::scaled_points;
-pub use encoding::Decoders;
 pub use flotilla_simulator::scenario::lesson::Points;
 pub use inbox::{Inbox, MAX_BYTES, is_archive, is_clutter, looks_handed_in};
 pub use limits::GradingLimit;
@@ -51,11 +50,10 @@ pub use markbook::{AnswerHash, AnswerMark, Markbook};
 pub use model_answer::ModelAnswer;
 pub use moodle::Worksheet;
 pub use notice::doubt_about_dates;
-pub use person::Person;
+pub use person::{Person, without_accents};
 pub use problem::{FileRemark, Problem};
 pub use replacement::GradeReplacement;
 pub use roll::Roll;
 pub use submission::{GradedSubmission, Submission};
-pub use table::MarkedExport;
 pub use table::{GradeExport, printable};
 pub use written::{ClassAnswers, EqualAnswers, MarkedAnswer, MarkedExperiment};

@@ -1,9 +1,21 @@
 //! Tells students apart, and compares the name in a link with the name in the list.
 
-use super::Decoders;
 use super::columns::Column;
 use super::links::without_links;
 use super::list::ListRow;
+use unicode_normalization::UnicodeNormalization;
+
+/// Latin letters that have no decomposition, and their usual spelling in ASCII.
+const SPELLINGS: [(&str, &str); 8] = [
+    ("ßẞ", "ss"),
+    ("æÆ", "ae"),
+    ("œŒ", "oe"),
+    ("øØ", "o"),
+    ("łŁ", "l"),
+    ("đĐðÐ", "d"),
+    ("þÞ", "th"),
+    ("ı", "i"),
+];
 
 /// The time to compare two names grows with the product of their lengths.
 const MAX_NAME_CHARS: usize = 200;
@@ -32,18 +44,18 @@ pub(super) fn is_name(signed: &str) -> bool {
 }
 
 /// The letters and digits of a name, without accents. Platforms leave the rest out of a file's name.
-pub(super) fn letters(name: &str, decoders: Decoders) -> String {
-    words(&decoders.plain(name)).concat()
+pub(super) fn letters(name: &str) -> String {
+    words(&without_accents(name)).concat()
 }
 
 /// The same text for the usual spellings of a name.
-pub(super) fn name_key(name: &str, decoders: Decoders) -> String {
-    name_words(name, decoders).join(" ")
+pub(super) fn name_key(name: &str) -> String {
+    name_words(name).join(" ")
 }
 
 /// The words of a name in alphabetical order, without accents. `Müller` and `Mueller` give the same word.
-fn name_words(name: &str, decoders: Decoders) -> Vec<String> {
-    let mut words = words(&decoders.plain(name));
+fn name_words(name: &str) -> Vec<String> {
+    let mut words = words(&without_accents(name));
     for word in &mut words {
         *word = word
             .replace("ae", "a")
@@ -55,9 +67,9 @@ fn name_words(name: &str, decoders: Decoders) -> Vec<String> {
 }
 
 /// `true` if the names differ in at most two letters, and in less than a third of them.
-pub(super) fn is_typo(typed: &str, name: &str, decoders: Decoders) -> bool {
-    let name = letters(name, decoders);
-    let distance = strsim::levenshtein(&letters(typed, decoders), &name);
+pub(super) fn is_typo(typed: &str, name: &str) -> bool {
+    let name = letters(name);
+    let distance = strsim::levenshtein(&letters(typed), &name);
     distance <= 2 && 3 * distance < name.chars().count()
 }
 
@@ -66,16 +78,16 @@ pub(super) fn shortened(name: &str) -> String {
     name.chars().take(MAX_NAME_CHARS).collect()
 }
 
-fn is_latin(name: &str, decoders: Decoders) -> bool {
-    let plain = decoders.plain(name);
+fn is_latin(name: &str) -> bool {
+    let plain = without_accents(name);
     let mut non_ascii = plain.chars().filter(|sign| !sign.is_ascii());
     !non_ascii.any(|sign| sign.is_alphabetic() || sign == char::REPLACEMENT_CHARACTER)
 }
 
 /// `true` if `joined` is a single word that has all words of `spaced`, or consists of some of them.
-fn is_joined(joined: &str, spaced: &str, decoders: Decoders) -> bool {
-    let joined = words(&decoders.plain(joined));
-    let parts = words(&decoders.plain(spaced));
+fn is_joined(joined: &str, spaced: &str) -> bool {
+    let joined = words(&without_accents(joined));
+    let parts = words(&without_accents(spaced));
     let [word] = &joined[..] else { return false };
 
     let mut rest = word.clone();
@@ -126,31 +138,31 @@ impl Person {
     }
 
     /// `false` if there is no name, or if the two are in different scripts.
-    pub(super) fn can_compare(&self, signed: &str, decoders: Decoders) -> bool {
-        !self.name.is_empty() && is_latin(signed, decoders) == is_latin(&self.name, decoders)
+    pub(super) fn can_compare(&self, signed: &str) -> bool {
+        !self.name.is_empty() && is_latin(signed) == is_latin(&self.name)
     }
 
     /// `false` if the name in a link contradicts the list. Either name may leave out or shorten words of the other, and
     /// students may sign with their number or address.
-    pub(super) fn may_sign_as(&self, signed: &str, decoders: Decoders) -> bool {
-        if !self.can_compare(signed, decoders) {
+    pub(super) fn may_sign_as(&self, signed: &str) -> bool {
+        if !self.can_compare(signed) {
             return true;
         }
 
         // Chinese, Japanese and Korean names are written with and without spaces. Canvas's files have none either.
-        if is_joined(signed, &self.name, decoders) || is_joined(&self.name, signed, decoders) {
+        if is_joined(signed, &self.name) || is_joined(&self.name, signed) {
             return true;
         }
 
         let all_fields = format!("{} {} {}", self.name, self.number, self.email);
-        let all_fields = name_words(&all_fields, decoders);
-        let signed = name_words(signed, decoders);
-        let name = name_words(&self.name, decoders);
+        let all_fields = name_words(&all_fields);
+        let signed = name_words(signed);
+        let name = name_words(&self.name);
         abbreviates(&signed, &all_fields) || abbreviates(&name, &signed)
     }
 
     /// The name in the link counts only if the list has none.
-    pub(super) fn identity(&self, signed: &str, decoders: Decoders) -> Identity {
+    pub(super) fn identity(&self, signed: &str) -> Identity {
         let name = if self.name.is_empty() {
             signed
         } else {
@@ -159,7 +171,7 @@ impl Person {
         Identity([
             self.number.to_lowercase(),
             self.email.to_lowercase(),
-            name_key(name, decoders),
+            name_key(name),
         ])
     }
 }
@@ -206,4 +218,22 @@ impl Identity {
             self.key(has, common.unwrap_or(NAME))
         })
     }
+}
+
+/// The text without accents. Letters of other scripts stay.
+pub fn without_accents(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_owned();
+    }
+
+    let mut plain = String::new();
+    // In this normal form, an accent follows its letter.
+    for letter in text.nfkd() {
+        match SPELLINGS.iter().find(|(all, _)| all.contains(letter)) {
+            Some((_, spelling)) => plain.push_str(spelling),
+            None if matches!(letter, '\u{300}'..='\u{36f}') => {}
+            None => plain.push(letter),
+        }
+    }
+    plain
 }

@@ -101,6 +101,22 @@ pub enum Problem {
     PageAddress,
     /// Moodle's worksheet says that this row's grade cannot be changed.
     GradeLocked,
+    /// `counted` and `other` name downloads, here and below.
+    TwoHandIns {
+        counted: String,
+        other: String,
+        is_other_earlier: bool,
+        /// `None` if one of the two cannot be graded.
+        changed_items: Option<Vec<String>>,
+    },
+    NewerDownload {
+        counted: String,
+        other: String,
+    },
+    MaybeNewerDownload {
+        counted: String,
+        other: String,
+    },
 }
 
 impl Problem {
@@ -325,7 +341,57 @@ impl Problem {
                 lang,
                 "Moodle will ignore an uploaded grade, because this student's grade cannot be changed. Unlock it in Moodle's gradebook, or remove its override."
             ),
+            Self::NewerDownload { counted, other } => say!(
+                lang,
+                "The hand-in in {counted} counts, but {other} is newer. Check whether the student has changed their work.",
+                counted,
+                other
+            ),
+            Self::MaybeNewerDownload { counted, other } => say!(
+                lang,
+                "The hand-in in {counted} counts, but {other} shows an upload that may be newer. Check that you have the student's latest work.",
+                counted,
+                other
+            ),
+            Self::TwoHandIns {
+                counted,
+                other,
+                is_other_earlier,
+                changed_items,
+            } => {
+                let choice = if *is_other_earlier {
+                    say!(
+                        lang,
+                        "The hand-in in {counted} replaces an earlier one in {other}.",
+                        counted,
+                        other
+                    )
+                } else {
+                    say!(
+                        lang,
+                        "There are two hand-ins, and the files do not tell which is later. The one in {counted} counts, and not the one in {other}.",
+                        counted,
+                        other
+                    )
+                };
+                let changes = changed_items
+                    .as_deref()
+                    .map(|items| say_changes(items, lang));
+                paragraph([choice].into_iter().chain(changes), lang)
+            }
         }
+    }
+}
+
+fn say_changes(items: &[String], lang: Lang) -> String {
+    match items.len() {
+        0 => say!(lang, "No result and no written answer has changed."),
+        count => say!(
+            lang,
+            "The answer to item {items} has changed." | "The answers to {count} items have changed: {items}." for count,
+            count,
+            items = list(items, lang)
+        ),
     }
 }
 
@@ -342,16 +408,11 @@ pub enum FileRemark {
         source: String,
         listed: String,
     },
-    StrayByte {
-        source: String,
-        letter: char,
-        count: usize,
-    },
     /// The path of a list, a folder or an archive.
     NoStudent(String),
     Unread(Problem),
-    /// The path of a file.
-    UnknownEncoding(String),
+    /// The path of a list that is not Unicode, and the name of its likeliest encoding.
+    GuessedEncoding(String, &'static str),
     /// A row below the students, such as "Total".
     Summary {
         source: String,
@@ -376,24 +437,14 @@ impl FileRemark {
                 source,
                 listed
             ),
-            Self::StrayByte {
-                source,
-                letter,
-                count,
-            } => say!(
-                lang,
-                "{source}: one byte is not valid UTF-8. Flotilla read it as `{letter}`. Check the students' names."
-                    | "{source}: {count} bytes are not valid UTF-8. Flotilla read the first of them as `{letter}`. Check the students' names." for count,
-                source,
-                letter,
-                count = *count
-            ),
             Self::NoStudent(file) => say!(lang, "{file} contains no submissions.", file),
             Self::Unread(problem) => problem.say(lang),
-            Self::UnknownEncoding(file) => say!(
+            Self::GuessedEncoding(file, encoding) => say!(
                 lang,
-                "{file} is neither UTF-8 nor Windows-1252, so Flotilla cannot read its names. Save it as CSV UTF-8.",
-                file
+                /// `encoding` is a name such as "windows-1252" or "GBK".
+                "{file} is not UTF-8, so Flotilla has read it as {encoding}. If a name looks wrong, save the list as CSV UTF-8.",
+                file,
+                encoding
             ),
         }
     }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::person::{IdentityKey, is_name, is_typo, name_key};
-use super::{Decoders, GradedSubmission, Person, Problem};
+use super::{GradedSubmission, Person, Problem};
 use crate::similarity::{Fingerprint, fingerprints, similarity};
 
 /// A student or a group: the place of its first submission.
@@ -14,7 +14,6 @@ type Sharers = BTreeMap<Party, usize>;
 
 pub struct Roll<'a> {
     rows: &'a [GradedSubmission],
-    decoders: Decoders,
     /// For each row, the same student's first submission, and `true` if more than the name says so.
     earlier: Vec<Option<(usize, bool)>>,
     parties: Vec<Party>,
@@ -29,10 +28,9 @@ pub struct Roll<'a> {
 }
 
 impl<'a> Roll<'a> {
-    pub fn new(rows: &'a [GradedSubmission], decoders: Decoders) -> Self {
+    pub fn new(rows: &'a [GradedSubmission]) -> Self {
         let mut roll = Self {
             rows,
-            decoders,
             earlier: Vec::new(),
             parties: Vec::new(),
             by_name: BTreeMap::new(),
@@ -53,7 +51,7 @@ impl<'a> Roll<'a> {
                 person.number.clone_from(&account.number);
             }
 
-            let identity = person.identity(&row.student, decoders);
+            let identity = person.identity(&row.student);
             let earlier = identity
                 .sought_keys()
                 .filter_map(|key| Some((*students.get(&key)?, key.is_certain())))
@@ -79,7 +77,7 @@ impl<'a> Roll<'a> {
 
         let signed = row.is_signed_as_listed.then_some(&row.signed);
         for name in signed.into_iter().chain([&row.submission.person.name]) {
-            let name = name_key(name, self.decoders);
+            let name = name_key(name);
             if !name.is_empty() {
                 share(self.by_name.entry(name).or_default());
             }
@@ -87,7 +85,7 @@ impl<'a> Roll<'a> {
 
         for name in &row.first_names {
             share(self.by_first_name.entry(name.to_lowercase()).or_default());
-            if is_own_name(row, name, self.decoders) {
+            if is_own_name(row, name) {
                 share(
                     self.by_own_first_name
                         .entry(name.to_lowercase())
@@ -132,7 +130,7 @@ impl<'a> Roll<'a> {
     fn borrowed(&self, place: usize) -> Option<Problem> {
         let row = &self.rows[place];
         let party = self.parties[place];
-        let signers = self.by_name.get(&name_key(&row.signed, self.decoders));
+        let signers = self.by_name.get(&name_key(&row.signed));
         let is_own = signers.is_some_and(|signers| signers.contains_key(&party));
         if !is_own
             && !row.submission.person.name.is_empty()
@@ -150,14 +148,14 @@ impl<'a> Roll<'a> {
 
     /// Finds exercises that were made for somebody else's name. A corrected typo is nobody else's name.
     fn same_exercises(&self, place: usize, name: &str) -> Option<Problem> {
-        if is_own_name(&self.rows[place], name, self.decoders) {
+        if is_own_name(&self.rows[place], name) {
             return None;
         }
         let typed = name.to_lowercase();
         let owner = self.other(self.by_own_first_name.get(&typed), place);
         let Some(other) = owner.or_else(|| self.other(self.by_first_name.get(&typed), place))
         else {
-            let is_typo = is_typo(name, &self.rows[place].signed, self.decoders);
+            let is_typo = is_typo(name, &self.rows[place].signed);
             return (!is_typo).then(|| Problem::OtherExercises(name.to_owned()));
         };
         Some(Problem::SameExercises {
@@ -201,7 +199,7 @@ impl<'a> Roll<'a> {
 }
 
 /// `true` if a name agrees with the one under which the student handed in.
-fn is_own_name(row: &GradedSubmission, name: &str, decoders: Decoders) -> bool {
+fn is_own_name(row: &GradedSubmission, name: &str) -> bool {
     if !is_name(name) {
         return false;
     }
@@ -210,6 +208,6 @@ fn is_own_name(row: &GradedSubmission, name: &str, decoders: Decoders) -> bool {
         name: row.student.clone(),
         ..Person::default()
     };
-    student.can_compare(name, decoders) && student.may_sign_as(name, decoders)
-        || name_key(name, decoders) == name_key(&row.signed, decoders)
+    student.can_compare(name) && student.may_sign_as(name)
+        || name_key(name) == name_key(&row.signed)
 }

@@ -18,13 +18,13 @@ pub(super) fn remarks(list: &List) -> Vec<FileRemark> {
                 .iter()
                 .map(|row| FileRemark::Title {
                     source: source(list, row),
-                    listed: listed(list, &row.cells),
+                    listed: listed(&row.cells),
                 }),
         );
     }
     remarks.extend(list.summaries.iter().map(|row| FileRemark::Summary {
         source: source(list, row),
-        listed: listed(list, &row.cells),
+        listed: listed(&row.cells),
     }));
     if list.students() == 0 {
         remarks.push(FileRemark::NoStudent(list.path.clone()));
@@ -37,7 +37,7 @@ pub(super) fn remarks(list: &List) -> Vec<FileRemark> {
 pub(super) fn submissions(list: &List, position: usize, download: usize) -> Vec<Submission> {
     let mut with_links = list.rows.iter().filter(|row| row.has_link());
     let has_names_above =
-        with_links.all(|row| row.cells.len() == 1 && listed(list, &row.cells).is_empty());
+        with_links.all(|row| row.cells.len() == 1 && listed(&row.cells).is_empty());
 
     let mut all: Vec<Submission> = Vec::new();
     for (place, row) in list.rows.iter().enumerate().skip(list.first_student) {
@@ -67,7 +67,7 @@ pub(super) fn submissions(list: &List, position: usize, download: usize) -> Vec<
 }
 
 fn submission(list: &List, row: &ListRow) -> Submission {
-    let mut person = Person::of(row, &list.columns);
+    let person = Person::of(row, &list.columns);
     let mut described = &row.cells[..];
     let mut handed_in = &row.cells[..];
     let mut account = None;
@@ -90,10 +90,7 @@ fn submission(list: &List, row: &ListRow) -> Submission {
         });
     }
 
-    if !list.file.is_readable() && !person.name.is_ascii() {
-        person.name.clear();
-    }
-    let listed = listed(list, described);
+    let listed = listed(described);
     let participant = list.worksheet.is_some().then(|| &row.cells[0]);
     let unsigned = [&person.name, &person.number, &person.email]
         .into_iter()
@@ -128,12 +125,9 @@ fn source(list: &List, row: &ListRow) -> String {
     format!("{}:{}", list.path, row.line)
 }
 
-/// The cells without their links, in one text. A question mark stands for each letter that may be wrong.
-fn listed(list: &List, cells: &[String]) -> String {
-    let is_unknown = |letter: char| !list.file.is_readable() && !letter.is_ascii();
-    let cells = cells
-        .iter()
-        .map(|cell| without_links(cell).replace(is_unknown, "?"));
+/// The cells without their links, in one text.
+fn listed(cells: &[String]) -> String {
+    let cells = cells.iter().map(|cell| without_links(cell));
     let cells: Vec<_> = cells.filter(|cell| !cell.is_empty()).collect();
     cells.join(" · ")
 }

@@ -4,16 +4,15 @@ use std::sync::Arc;
 
 use flotilla_simulator::scenario::lesson::{Lesson, Task};
 use flotilla_simulator::scenario::{self, Scenario, Step};
-use flotilla_text::i18n::Lang;
 use flotilla_timeline::Moment;
 use flotilla_timeline::share::{self, ShareError, SharedRun};
 
 use super::downloads::{self, Download, OtherDownloads};
 use super::limits::MAX_WORKS;
-use super::notice::{DownloadNotice, changed_items};
+use super::notice::changed_items;
 use super::person::{is_name, shortened};
 use super::platform::Account;
-use super::{Decoders, ItemChange, Person, Points, Problem};
+use super::{ItemChange, Person, Points, Problem};
 use crate::grade::grade_with_pauses;
 use crate::reply::ANSWERED_BEFORE;
 use crate::{Graded, LabNotes};
@@ -105,8 +104,6 @@ pub struct GradedSubmission {
     ungraded: Option<Scenario>,
     /// The problems of this submission alone.
     own_problems: Vec<Problem>,
-    /// Each is among the problems, too.
-    notices: Vec<DownloadNotice>,
     /// The problems that the other submissions reveal; see [`Roll`](super::Roll).
     pub repetitions: Vec<Problem>,
     /// The fragment of the link to [`Self::shown_run`].
@@ -115,12 +112,7 @@ pub struct GradedSubmission {
 
 impl GradedSubmission {
     /// Opens and grades a submission. It awaits `pause` every few milliseconds.
-    pub async fn of(
-        assignment: &Scenario,
-        submission: Submission,
-        decoders: Decoders,
-        pause: &impl AsyncFn(),
-    ) -> Self {
+    pub async fn of(assignment: &Scenario, submission: Submission, pause: &impl AsyncFn()) -> Self {
         let OtherDownloads {
             counted,
             hand_ins,
@@ -128,13 +120,13 @@ impl GradedSubmission {
             maybe_newer,
             missing_date: _,
         } = submission.other_downloads.clone();
-        let mut row = Self::of_hand_in(assignment, submission, decoders, pause).await;
+        let mut row = Self::of_hand_in(assignment, submission, pause).await;
         row.fragment = row.shown_run(None).and_then(|run| share::encode(&run).ok());
 
         for hand_in in hand_ins {
-            let other = Self::of_hand_in(assignment, hand_in.work, decoders, pause).await;
+            let other = Self::of_hand_in(assignment, hand_in.work, pause).await;
             let lesson = assignment.lesson.as_ref();
-            row.add_notice(DownloadNotice::TwoHandIns {
+            row.note(Problem::TwoHandIns {
                 counted: counted.clone(),
                 other: downloads::name(&other.submission),
                 is_other_earlier: hand_in.is_earlier,
@@ -142,30 +134,16 @@ impl GradedSubmission {
             });
         }
         if let Some(other) = newer {
-            row.add_notice(DownloadNotice::Newer { counted, other });
+            row.note(Problem::NewerDownload { counted, other });
         } else if let Some(other) = maybe_newer {
-            row.add_notice(DownloadNotice::MaybeNewer { counted, other });
+            row.note(Problem::MaybeNewerDownload { counted, other });
         }
         row
-    }
-
-    fn add_notice(&mut self, notice: DownloadNotice) {
-        self.note(Problem::Other(notice.say(Lang::English)));
-        self.notices.push(notice);
-    }
-
-    /// Like [`Problem::say`], but also translates this row's notices about downloads.
-    pub fn say(&self, problem: &Problem, lang: Lang) -> String {
-        let text = problem.say(lang);
-        let mut notices = self.notices.iter();
-        let notice = notices.find(|notice| notice.say(Lang::English) == text);
-        notice.map_or(text, |notice| notice.say(lang))
     }
 
     async fn of_hand_in(
         assignment: &Scenario,
         submission: Submission,
-        decoders: Decoders,
         pause: &impl AsyncFn(),
     ) -> Self {
         let mut row = Self {
@@ -173,8 +151,8 @@ impl GradedSubmission {
             submission,
             ..Self::default()
         };
-        let works = row.open(assignment, decoders, pause).await;
-        row.name_student(decoders);
+        let works = row.open(assignment, pause).await;
+        row.name_student();
 
         match grade_with_pauses(assignment, &works, pause).await {
             Ok(_) if works.is_empty() => {}
@@ -215,12 +193,7 @@ impl GradedSubmission {
     }
 
     /// Returns the content of the links and files, and takes the name from the links.
-    async fn open(
-        &mut self,
-        assignment: &Scenario,
-        decoders: Decoders,
-        pause: &impl AsyncFn(),
-    ) -> Vec<SharedRun> {
+    async fn open(&mut self, assignment: &Scenario, pause: &impl AsyncFn()) -> Vec<SharedRun> {
         let links = self.submission.links.clone();
         let scenarios = self.submission.scenarios.clone();
         let mut runs = Vec::new();
@@ -240,7 +213,7 @@ impl GradedSubmission {
                         self.signed_links.push(link);
                     }
                     match shared.student.as_deref().filter(|name| is_name(name)) {
-                        Some(name) => self.sign(shortened(name), decoders),
+                        Some(name) => self.sign(shortened(name)),
                         None => has_unsigned_work |= steps.any(Step::is_by_user),
                     }
                     runs.push(shared);
@@ -269,24 +242,24 @@ impl GradedSubmission {
         runs
     }
 
-    fn sign(&mut self, name: String, decoders: Decoders) {
+    fn sign(&mut self, name: String) {
         let earlier = Person {
             name: std::mem::replace(&mut self.signed, name.clone()),
             ..Person::default()
         };
-        if self.submission.group.is_empty() && !earlier.may_sign_as(&name, decoders) {
+        if self.submission.group.is_empty() && !earlier.may_sign_as(&name) {
             self.own_problems
                 .push(Problem::TwoStudents(earlier.name, name));
         }
     }
 
     /// Compares the name in the link with the listed one.
-    fn name_student(&mut self, decoders: Decoders) {
+    fn name_student(&mut self) {
         let submission = &mut self.submission;
         let is_signed = !self.signed.is_empty();
-        let differs = is_signed && !submission.person.may_sign_as(&self.signed, decoders);
+        let differs = is_signed && !submission.person.may_sign_as(&self.signed);
         self.is_signed_as_listed =
-            is_signed && !differs && submission.person.can_compare(&self.signed, decoders);
+            is_signed && !differs && submission.person.can_compare(&self.signed);
         // One member signs for a group.
         if differs && submission.group.is_empty() {
             self.own_problems.push(Problem::NamesDiffer {

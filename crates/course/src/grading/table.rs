@@ -3,7 +3,7 @@
 use flotilla_simulator::scenario::Scenario;
 use flotilla_text::i18n::sets_direction;
 use flotilla_text::util::csv;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use serde_json::{Value, json};
 
 use super::{GradedSubmission, Inbox, MarkedExperiment, Points};
@@ -17,23 +17,13 @@ pub struct GradeExport<'a> {
     pub points: &'a [Points],
     /// The address of the page, for the links.
     pub site: &'a str,
+    /// The experiments that have a value. If there are any, each task has points, too.
+    pub marked: &'a [MarkedExperiment],
+    /// The [cells](super::GradeReplacement::cell) whose old grade stays.
+    pub kept_grades: &'a [String],
 }
 
 impl GradeExport<'_> {
-    /// A line for each submission, with a column for each task. It begins with a byte order mark: without one, some
-    /// spreadsheets take UTF-8 for another encoding.
-    pub fn csv(&self, separator: u8) -> String {
-        self.unmarked().csv(separator)
-    }
-
-    pub const fn unmarked(&self) -> MarkedExport<'_> {
-        MarkedExport {
-            grades: GradeExport { ..*self },
-            marked: &[],
-            kept_grades: &[],
-        }
-    }
-
     /// A JSON object for each submission, one on each line.
     pub fn json(&self) -> String {
         self.rows.iter().map(|row| self.json_line(row)).collect()
@@ -87,35 +77,24 @@ impl GradeExport<'_> {
         let fragment = row.fragment.as_ref();
         fragment.map_or_else(String::new, |fragment| format!("{}#{fragment}", self.site))
     }
-}
 
-/// The grades with the marks for written answers.
-pub struct MarkedExport<'a> {
-    pub grades: GradeExport<'a>,
-    /// The experiments that have a value. If there are any, each task has points, too.
-    pub marked: &'a [MarkedExperiment],
-    /// The [cells](super::GradeReplacement::cell) whose old grade stays.
-    pub kept_grades: &'a [String],
-}
-
-impl MarkedExport<'_> {
-    /// See [`GradeExport::csv`].
+    /// A line for each submission, with a column for each task. It begins with a byte order mark: without one, some
+    /// spreadsheets take UTF-8 for another encoding.
     pub fn csv(&self, separator: u8) -> String {
-        let grades = &self.grades;
         let mut titles = vec!["student".to_owned()];
         titles.extend(self.titles());
-        titles.extend(grades.experiments().map(str::to_owned));
+        titles.extend(self.experiments().map(str::to_owned));
         titles.extend(["link", "source", "listed"].map(str::to_owned));
 
         let mut text = format!("\u{feff}{}", csv::line(&titles, separator));
-        for (index, row) in grades.rows.iter().enumerate() {
+        for (index, row) in self.rows.iter().enumerate() {
             let mut cells = vec![printable(&row.student)];
             cells.extend(self.results(index));
-            for place in 0..grades.experiments().count() {
+            for place in 0..self.experiments().count() {
                 let answer = row.notes.get(place).map_or("", |notes| notes.text.trim());
                 cells.push(printable(answer));
             }
-            cells.push(grades.link(row));
+            cells.push(self.link(row));
             cells.push(printable(&row.submission.source));
             cells.push(printable(&row.submission.listed));
             text += &csv::line(&cells, separator);
@@ -124,16 +103,16 @@ impl MarkedExport<'_> {
     }
 
     pub const fn has_points(&self) -> bool {
-        !self.grades.points.is_empty() || !self.marked.is_empty()
+        !self.points.is_empty() || !self.marked.is_empty()
     }
 
     /// The total of the row at `index`. `None` without points, without a grade, and while an answer has no mark.
     pub fn earned(&self, index: usize) -> Option<Points> {
-        let row = &self.grades.rows[index];
+        let row = &self.rows[index];
         if !self.has_points() || !row.has_grade() {
             return None;
         }
-        let for_tasks = row.earned(self.grades.points).unwrap_or_default();
+        let for_tasks = row.earned(self.points).unwrap_or_default();
         let marks = self.marked.iter().map(|item| item.answers[index].points);
         marks.chain([Some(for_tasks)]).sum()
     }
@@ -141,7 +120,7 @@ impl MarkedExport<'_> {
     /// `true` if the row gets its grade as soon as the lecturer has marked its answers.
     pub fn awaits_mark(&self, index: usize) -> bool {
         let mut marks = self.marked.iter().map(|item| item.answers[index].points);
-        self.grades.rows[index].has_grade() && marks.any(|points| points.is_none())
+        self.rows[index].has_grade() && marks.any(|points| points.is_none())
     }
 
     /// The titles of the cells that [`Self::results`] returns.
@@ -150,7 +129,7 @@ impl MarkedExport<'_> {
         if self.has_points() {
             titles.push("points".to_owned());
         }
-        titles.extend(self.grades.tasks().map(str::to_owned));
+        titles.extend(self.tasks().map(str::to_owned));
         for MarkedExperiment { card, .. } in self.marked {
             titles.extend([format!("{card} points"), format!("{card} comment")]);
         }
@@ -159,12 +138,12 @@ impl MarkedExport<'_> {
     }
 
     pub(super) fn results(&self, index: usize) -> Vec<String> {
-        let row = &self.grades.rows[index];
-        let mut cells = vec![joined((!row.is_in_doubt()).then(|| row.met()), "")];
+        let row = &self.rows[index];
+        let mut cells = vec![join((!row.is_in_doubt()).then(|| row.met()), "")];
         if self.has_points() {
-            cells.push(joined(self.earned(index), ""));
+            cells.push(join(self.earned(index), ""));
         }
-        for task in 0..self.grades.tasks().count() {
+        for task in 0..self.tasks().count() {
             cells.push(row.graded.get(task).map(outcome).unwrap_or_default());
         }
         for answer in self.marked.iter().map(|item| &item.answers[index]) {
@@ -175,7 +154,7 @@ impl MarkedExport<'_> {
             });
             cells.push(printable(&answer.comment));
         }
-        cells.push(printable(&joined(row.problems(), " ")));
+        cells.push(printable(&join(row.problems(), " ")));
         cells
     }
 }

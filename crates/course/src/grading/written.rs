@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use flotilla_text::i18n::width_in_letters;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use sha2::{Digest, Sha256};
 
 use super::{AnswerHash, GradedSubmission, Markbook, Points};
@@ -130,7 +130,7 @@ impl MarkedExperiment {
 }
 
 pub(super) fn comparable(text: &str) -> String {
-    joined(text.to_lowercase().split_whitespace(), " ")
+    join(text.to_lowercase().split_whitespace(), " ")
 }
 
 /// The name in the link stays the same, whichever list or download brings that link.

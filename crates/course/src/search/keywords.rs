@@ -2,7 +2,7 @@
 
 use flotilla_simulator::scenario::lesson::Phrase;
 use flotilla_text::i18n::{Lang, is_wide};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use crate::guide::{entries, phrase, string};
 
@@ -81,7 +81,7 @@ fn fold(text: &str) -> String {
         let singular = word.strip_suffix('s').filter(|rest| rest.len() > 2);
         singular.unwrap_or(word)
     });
-    joined(words, " ")
+    join(words, " ")
 }
 
 /// The content of `course/keywords.toml`.
@@ -126,7 +126,7 @@ impl Keywords {
     /// Those of `lang`, and the English ones.
     pub(super) fn stop_words(&self, lang: Lang) -> String {
         let lists = self.stop_words.iter();
-        joined(
+        join(
             lists.flat_map(|list| [list.get(lang), list.get(Lang::English)]),
             " ",
         )

@@ -275,7 +275,7 @@ fn what_if_ends_with_loss_of_entry() {
     ] {
         let line = run_at(id, card, CardMoment::WhatIf)
             .narration()
-            .line
+            .sentence
             .to_string();
         let loss = format!("overwrites entry {index}, although it was {was}");
         assert!(line.contains(&loss), "{id}: {line}");
@@ -303,7 +303,7 @@ fn first_write_is_slow_enough_to_follow() {
 fn narration_counts_five_candidates() {
     let mut run = run_at("split-vote", "all-at-once", CardMoment::Opening);
     run.run_to(flotilla_raft::Time(200_001));
-    let line = run.narration().line.to_string();
+    let line = run.narration().sentence.to_string();
     assert!(line.starts_with("5 servers are candidates"), "{line}");
 }
 

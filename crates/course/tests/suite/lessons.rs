@@ -6,7 +6,7 @@ use std::sync::Arc;
 use flotilla_course::{all_lessons, check, lesson_about, open, reseed};
 use flotilla_raft::{RuleChange, Time};
 use flotilla_simulator::check::Property;
-use flotilla_simulator::explain::words::describe;
+use flotilla_simulator::explain::wording::event_line;
 use flotilla_simulator::scenario::lesson::{Phrase, Task};
 use flotilla_simulator::scenario::{Run, Scenario, Verb, parse, write};
 use flotilla_simulator::sim::Server;
@@ -178,7 +178,9 @@ fn event_log_names_deletions_by_wrong_rule() {
     let mut run = Run::new(lesson("an-old-heartbeat").into(), 1);
     watch(&mut run, FOREVER, |world| {
         let told = world.happenings().iter();
-        said.extend(told.filter_map(|happening| Some(describe(happening, world)?.text)));
+        said.extend(
+            told.filter_map(|happening| Some(event_line(happening, world)?.text(Lang::English))),
+        );
     });
     let deleted = said.iter().filter(|line| line.contains(" deletes "));
     let deleted: Vec<_> = deleted.collect();

@@ -3,11 +3,11 @@
 use std::fmt::Display;
 
 use super::{Lang, say};
-use crate::util::joined::joined;
+use itertools::join;
 
 /// `S1, S2, S5`.
 pub fn list(items: impl IntoIterator<Item: Display>, lang: Lang) -> String {
-    joined(items, &between_items(lang))
+    join(items, &between_items(lang))
 }
 
 /// `S1, S2 and S5`.

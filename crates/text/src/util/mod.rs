@@ -5,5 +5,4 @@ pub mod csv;
 pub mod encoding;
 pub mod error;
 pub mod invariant;
-pub mod joined;
 mod named_enum;

@@ -5,7 +5,7 @@ use std::mem::discriminant;
 use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_simulator::check::Suspects;
 use flotilla_text::i18n::Lang;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::cluster::{Cluster, RunPoint};
 use super::line::{CallSite, LineContent, Wait, WaitReason};
@@ -162,7 +162,7 @@ impl ShownRpc {
             let agrees = reply.agrees.map(|agrees| format!("{agreement} {agrees}"));
             let has_hints = reply.agrees != Some(true) && !rpc.hints.is_empty();
             let hints = has_hints.then(|| printable(rpc.hints));
-            let answer = joined(term.into_iter().chain(agrees).chain(hints), ", ");
+            let answer = join(term.into_iter().chain(agrees).chain(hints), ", ");
             fields.extend((!answer.is_empty()).then(|| format!(" → {answer}")));
         }
         Self {

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{NodeId, Span, Term, Time};
 use flotilla_simulator::scenario::MAX_DURATION;
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::CodePlace;
 use super::statements::{Approach, CodeStep};
@@ -295,7 +295,7 @@ impl RecordedRequest<'_> {
         let sent = fields
             .into_iter()
             .filter_map(|(name, value)| Some(format!("{name} {}", value?)));
-        joined(sent, ", ")
+        join(sent, ", ")
     }
 }
 

@@ -31,7 +31,7 @@ use cause::{Complaint, FailedRun};
 use cluster::Follower;
 pub use evidence::{CodePlace, Evidence, RecordedFact, ShownRpc};
 use flotilla_raft::{NodeId, NodeSet};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 use line::{Event, LineContent, RecordingLine, ServerEvent};
 use logs::LogOutline;
 use picture::Effort;
@@ -344,7 +344,7 @@ impl RecordingReader {
                 let quote = |(meaning, field): &(&str, &str)| {
                     format!("{} = `{}`", printable(meaning), printable(field))
                 };
-                RemarkText::ReadFields(printable(name), joined(meanings.iter().map(quote), ", "))
+                RemarkText::ReadFields(printable(name), join(meanings.iter().map(quote), ", "))
             }
             Event::Unmarked(reason) => RemarkText::NoStatements(printable(reason)),
             Event::Valueless(reason) => RemarkText::NoValues(printable(reason)),

@@ -1,7 +1,7 @@
 //! The values that a statement of the student's code has read, and those from which they come.
 
 use flotilla_text::i18n::{Lang, catalogue};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::printable;
 use super::statements::CodeStep;
@@ -76,7 +76,7 @@ impl StatementValues {
             let quoted = operands
                 .iter()
                 .map(|(expression, value)| format!("`{expression}` → {value}"));
-            let values = joined(quoted, ", ");
+            let values = join(quoted, ", ");
             sentences.push(if sentences.is_empty() {
                 texts.read(source, &values)
             } else {

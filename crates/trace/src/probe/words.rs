@@ -2,7 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, catalogue};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 
 use super::line::{self, Event, ServerEvent, Update};
 use super::{CodePlace, is_recording, printable};
@@ -162,8 +162,8 @@ fn changes(update: &Update<'_>) -> String {
     let role = update.role.map(|role| format!("role {}", printable(role)));
     let lists = [("matchIndex", &update.matched), ("nextIndex", &update.next)];
     let lists = lists.into_iter().filter_map(|(name, list)| {
-        let values = joined(list.as_ref()?.values().take(64), " ");
+        let values = join(list.as_ref()?.values().take(64), " ");
         Some(format!("{name} [{values}]"))
     });
-    joined(numbers.chain(role).chain(lists), ", ")
+    join(numbers.chain(role).chain(lists), ", ")
 }

@@ -4,6 +4,7 @@ use flotilla_raft::LogIndex;
 use flotilla_simulator::explain::facts::marks;
 use flotilla_simulator::explain::state::{EntryStatus, Explanation, Subject, Uncommitted};
 use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_text::i18n::Lang;
 use flotilla_trace::{self as trace, Recorder};
 use test_support::{at_millis, file, run_of, s};
 
@@ -27,8 +28,11 @@ fn claims_nothing_unseen_about_trace() {
         index: LogIndex(2),
     };
     let sentence = loop {
-        if let Some(why) = seen.why(entry(s(1))).filter(|why| is_unseen(&why.answer)) {
-            break why.to_string();
+        if seen
+            .why(entry(s(1)))
+            .is_some_and(|why| is_unseen(&why.answer))
+        {
+            break seen.answer(entry(s(1))).say(Lang::English);
         }
         assert_ne!(seen.advance(at_millis(60_000)), Advance::Idle);
     };

@@ -13,6 +13,7 @@ use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::export::{Exporter, Format};
 use flotilla_simulator::scenario::{Advance, Run, Scenario, Selector, Verb};
 use flotilla_simulator::sim::{Action, Server, Stream, World};
+use flotilla_text::util::encoding::decode;
 use flotilla_timeline::{JourneyProgress, PlayOutcome, Timeline};
 use flotilla_trace::{self as trace, Recorder, Trace};
 use serde_json::{Map, Value};
@@ -809,7 +810,7 @@ fn storage_format_does_not_change_trace() {
     };
     let latin = [b"caf\xe9\n".as_slice(), text.as_bytes()].concat();
     for bytes in [utf_16(u16::to_le_bytes), utf_16(u16::to_be_bytes), latin] {
-        let text = trace::decode(bytes).expect("it is text");
+        let text = decode(&bytes).expect("it is text").text;
         assert!(read(&text) == trace);
     }
     for (begin, wrong) in [
@@ -826,7 +827,7 @@ fn storage_format_does_not_change_trace() {
             "the file is an office document; save it as plain text",
         ),
     ] {
-        assert_eq!(trace::decode(begin.to_vec()), Err(wrong));
+        assert_eq!(decode(begin).err(), Some(wrong));
     }
 }
 

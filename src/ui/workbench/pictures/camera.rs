@@ -12,7 +12,6 @@ use web_sys::{Blob, HtmlCanvasElement};
 
 use super::texts::PicturesTexts;
 use crate::ui::browser::AppHandle;
-use crate::ui::browser::files::DECODERS;
 use crate::ui::widgets::download;
 use crate::ui::widgets::picture::{
     Background, DiagramExtent, LastRows, PagePart, Picture, Shot, bounds,
@@ -154,7 +153,7 @@ impl Camera {
             ImageFormat::Png => "png",
         };
         let script = self.session.script();
-        let name = file_name::of_picture(DECODERS, &script, &settings.part, at, ending);
+        let name = file_name::of_picture(&script, &settings.part, at, ending);
 
         match settings.format {
             ImageFormat::Svg => download::file(

@@ -8,7 +8,7 @@ use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::narration::{
     ActionResult, BrokenAssumption, Narration, RestingHeadline, Sentence,
 };
-use flotilla_simulator::explain::wording::{AddedLine, Damage, Line};
+use flotilla_simulator::explain::wording::{Damage, Line};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Server, World};
 use flotilla_text::i18n::{Translated, catalogue};
@@ -54,7 +54,7 @@ pub(crate) fn up_to_date(headline: Narration, run: &Run, is_moving: bool) -> Nar
             of_rest(with_present_disks(rest.clone(), world), run)
         }
         Sentence::Rest(ref rest) if !is_moving => of_rest(rest.clone(), run),
-        Sentence::Added(AddedLine::TimeoutChosen(id, _, left))
+        Sentence::Line(Line::TimeoutChosen(id, _, left))
             if is_moving || headline.at < world.now() =>
         {
             let timer = world.server(id).and_then(Server::election_timer);
@@ -111,7 +111,6 @@ pub(crate) fn reworded(narration: Narration, words: Translated) -> Narration {
 }
 
 fn with_sentence(mut narration: Narration, sentence: Sentence) -> Narration {
-    narration.line = Arc::new(sentence.to_line());
     narration.sentence = Arc::new(sentence);
     narration.addition = None;
     narration

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{LogIndex, Payload, Term};
 use flotilla_simulator::explain::narration::{Narration, RestingHeadline, Sentence};
-use flotilla_simulator::explain::wording::{AddedLine, EntryFate, Line, short_form};
+use flotilla_simulator::explain::wording::{EntryFate, Line, short_form};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::{Lang, say};
 
@@ -91,7 +91,7 @@ const fn names_only_commands(sentence: &Sentence) -> bool {
         sentence,
         Sentence::Rest(_)
             | Sentence::Line(Line::Appends(..) | Line::RemovedAndSentAgain(..))
-            | Sentence::Added(AddedLine::AppendsRetry(..))
+            | Sentence::Line(Line::AppendsRetry(..))
     )
 }
 

@@ -25,7 +25,7 @@ mod waits;
 
 pub(super) use complaint::Complaint;
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
-use flotilla_text::util::joined::joined;
+use itertools::join;
 pub(super) use phases::{cause_of_phase, longest_phase};
 
 use super::cluster::Cluster;
@@ -176,7 +176,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         }
         let connected = self.connected();
         let away = Vec::from_iter(cluster.ids().filter(|id| !connected.contains(*id)));
-        signs.extend((!away.is_empty()).then(|| FailureSign::Away(joined(away, ", "))));
+        signs.extend((!away.is_empty()).then(|| FailureSign::Away(join(away, ", "))));
         signs.into_iter().map(|sign| self.remark(sign)).collect()
     }
 

@@ -186,16 +186,16 @@ pub(super) fn name(row: &GradedSubmission) -> &str {
 
 pub(super) fn problems(row: &GradedSubmission, lang: Lang) -> Html {
     row.problems()
-        .map(|problem| html! { <p class="trouble">{ problem_text(row, problem, lang) }</p> })
+        .map(|problem| html! { <p class="trouble">{ problem_text(problem, lang) }</p> })
         .collect()
 }
 
-fn problem_text(row: &GradedSubmission, problem: &Problem, lang: Lang) -> String {
+fn problem_text(problem: &Problem, lang: Lang) -> String {
     match problem {
         Problem::BadLink(why) => {
             let texts = RunTexts::new(lang);
             paragraph([texts.bad_link(), &texts.link_error(why)], lang)
         }
-        other => row.say(other, lang),
+        other => other.say(lang),
     }
 }
