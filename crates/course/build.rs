@@ -123,7 +123,7 @@ fn order() -> Result<String, Box<dyn Error>> {
     let begins_proof = |chapter: &ChapterEntry| chapter.lessons[0].id == order.proof;
     let proof = order.chapter.iter().position(begins_proof);
     let proof = proof.ok_or("`proof` must be the first lesson of a chapter")?;
-    writeln!(code, "const PROOF_CHAPTER: usize = {proof};")?;
+    writeln!(code, "pub(crate) const PROOF_CHAPTER: usize = {proof};")?;
 
     let path: Vec<_> = order.path.iter().map(|it| (&it.id, it.minutes)).collect();
     let count = path.len();

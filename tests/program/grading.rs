@@ -9,7 +9,6 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use flotilla_course as course;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::lesson::Task;
 use flotilla_simulator::scenario::{Scenario, Step, Verb};
 use flotilla_text::util::csv;
 use flotilla_timeline::share::{SharedRun, decode, encode, whole_fragment};
@@ -34,10 +33,7 @@ fn hand_in(assignment: &Arc<Scenario>, student: &str, steps: &[&str]) -> (Option
     let mut run = course::open(assignment, assignment.seed, card)
         .expect("it opens")
         .run;
-    let Task::Do { goal, .. } = &card.task else {
-        panic!("it is a task");
-    };
-    run.watch_goal(run.world().now(), goal);
+    run.watch_any_goal(run.world().now(), &card.goals());
     for step in steps {
         run.improvise(verb(step)).expect("it can be done");
         run.run_to(run.world().now() + Span::from_millis(300));

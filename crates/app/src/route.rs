@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use flotilla_course::{LessonSeries, Part, SearchIndex};
+use flotilla_course::{LessonSeries, SearchIndex};
 use flotilla_exam::{Claim, EntryId, ExerciseId};
 use flotilla_raft::{LogIndex, NodeId, Term};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -253,8 +253,8 @@ impl fmt::Display for Route {
             Self::Search(words) if words.is_empty() => f.write_str("search"),
             Self::Search(words) => write!(f, "search/{}", encode(words)),
             Self::Recap(series) => match series {
-                LessonSeries::Part(Part::Path) => f.write_str("lesson/recap"),
-                LessonSeries::Part(Part::Chapter(index)) => write!(f, "lesson/recap/{}", index + 1),
+                LessonSeries::Path => f.write_str("lesson/recap"),
+                LessonSeries::Topic(index) => write!(f, "lesson/recap/{}", index + 1),
                 LessonSeries::Section(section) => write!(f, "lesson/recap/{}", section.anchor),
                 LessonSeries::Remaining => f.write_str("lesson/recap/putting-it-together"),
             },

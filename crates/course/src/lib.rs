@@ -52,7 +52,7 @@ pub use figures::{FIGURES, Figure, FigureMoment};
 pub use grade::{Answered, Graded, grade, grade_link};
 pub use lab_notes::{KeptMoment, LabNotes};
 pub use order::{ADDED_CARDS, CHALLENGES, CHOSEN_LESSONS, RULE_CHALLENGES, all_lessons};
-pub use order::{COURSE, CourseLesson, PATH, Part, TOUR, lesson_about, replacement};
+pub use order::{COURSE, CourseLesson, PATH, TOUR, lesson_about, replacement};
 pub use outline::{FigurePart, Illustration, OutlineContent, OutlineItem};
 pub use play::{
     OpenCard, SettledQuestion, achieved, feedback, open, play_what_if, reached, settle, solve,

@@ -25,30 +25,6 @@ pub fn all_lessons() -> impl Iterator<Item = &'static CourseLesson> {
         .chain([&CHALLENGES, &RULE_CHALLENGES])
 }
 
-/// A sequence of lessons that ends with a recap.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Part {
-    Path,
-    /// An index into [`COURSE`].
-    Chapter(usize),
-}
-
-impl Part {
-    /// *Why Raft is safe*. The path leads to it, and its recap is the map of the argument.
-    pub const PROOF: Self = Self::Chapter(PROOF_CHAPTER);
-
-    pub fn lessons(self) -> Vec<&'static CourseLesson> {
-        match self {
-            Self::Path => PATH.iter().filter_map(|(id, _)| find_lesson(id)).collect(),
-            Self::Chapter(index) => COURSE.get(index).copied().into_iter().flatten().collect(),
-        }
-    }
-
-    pub fn has(self, lesson: &str) -> bool {
-        self.lessons().iter().any(|other| other.id == lesson)
-    }
-}
-
 pub(crate) fn find_lesson(id: &str) -> Option<&'static CourseLesson> {
     let mut lessons = COURSE.iter().copied().flatten();
     lessons.find(|lesson| lesson.id == id)

@@ -7,7 +7,7 @@ use flotilla_simulator::scenario::{Run, Scenario};
 use toml::de::DeValue;
 
 use super::guide::{entries, phrase, string};
-use super::{Part, open, play_what_if, reached, settle, solve};
+use super::{open, play_what_if, reached, settle, solve};
 use crate::play::achieved_any;
 use crate::series::LessonSeries;
 
@@ -105,16 +105,8 @@ impl Recaps {
 
     /// The points of a recap in the order of its lessons, each with `true` if it stands for a missed question.
     /// `missed` has the ids of a lesson and a card. A card without a point of its own marks the lesson's first point.
-    pub fn points(&self, part: Part, missed: &[(&str, &str)]) -> Vec<(RecapPoint, bool)> {
-        self.points_of(LessonSeries::Part(part), missed)
-    }
-
-    pub fn points_of(
-        &self,
-        series: LessonSeries,
-        missed: &[(&str, &str)],
-    ) -> Vec<(RecapPoint, bool)> {
-        let written = if series == LessonSeries::PATH {
+    pub fn points(&self, series: LessonSeries, missed: &[(&str, &str)]) -> Vec<(RecapPoint, bool)> {
+        let written = if series == LessonSeries::Path {
             &self.path
         } else {
             &self.chapters

@@ -1,21 +1,23 @@
 //! The series in which a reader takes the lessons.
 
-use crate::order::{COURSE, CourseLesson, Part, find_lesson};
+use crate::order::{COURSE, CourseLesson, PATH, PROOF_CHAPTER, find_lesson};
 use crate::sections::{CHAPTERS, ChapterSection};
 
 /// Lessons that share a recap.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LessonSeries {
-    /// The ten lessons, the proof, or a topic of [`COURSE`]. Only the address of its recap leads to a topic.
-    Part(Part),
+    /// The ten lessons.
+    Path,
+    /// An index into [`COURSE`]. Only the address of its recap leads to a topic other than the proof.
+    Topic(usize),
     Section(&'static ChapterSection),
     /// The lessons that neither a section nor the proof has.
     Remaining,
 }
 
 impl LessonSeries {
-    pub const PATH: Self = Self::Part(Part::Path);
-    pub const PROOF: Self = Self::Part(Part::PROOF);
+    /// *Why Raft is safe*. The path leads to it, and its recap is the map of the argument.
+    pub const PROOF: Self = Self::Topic(PROOF_CHAPTER);
 
     /// The series that *Learn* lists, in its order. Each lesson of [`COURSE`] is in exactly one.
     pub fn listed() -> impl Iterator<Item = Self> {
@@ -27,22 +29,24 @@ impl LessonSeries {
 
     pub fn all() -> impl Iterator<Item = Self> {
         let topics = (0..COURSE.len())
-            .map(Part::Chapter)
-            .filter(|&part| part != Part::PROOF);
-        [Self::PATH]
-            .into_iter()
-            .chain(Self::listed())
-            .chain(topics.map(Self::Part))
+            .map(Self::Topic)
+            .filter(|&topic| topic != Self::PROOF);
+        [Self::Path].into_iter().chain(Self::listed()).chain(topics)
     }
 
     /// The series that *Next lesson* follows from this lesson. The ten lessons come before a section.
     pub fn of(lesson: &str) -> Option<Self> {
-        Self::all().find(|series| series.lessons().iter().any(|other| other.id == lesson))
+        Self::all().find(|series| series.has(lesson))
+    }
+
+    pub fn has(self, lesson: &str) -> bool {
+        self.lessons().iter().any(|other| other.id == lesson)
     }
 
     pub fn lessons(self) -> Vec<&'static CourseLesson> {
         match self {
-            Self::Part(part) => part.lessons(),
+            Self::Path => PATH.iter().filter_map(|(id, _)| find_lesson(id)).collect(),
+            Self::Topic(index) => COURSE.get(index).copied().into_iter().flatten().collect(),
             Self::Section(section) => section
                 .lessons
                 .iter()
@@ -53,7 +57,7 @@ impl LessonSeries {
                 let has_section = |id| sections().any(|section| section.lessons.contains(&id));
                 let lessons = COURSE.iter().copied().flatten();
                 lessons
-                    .filter(|lesson| !has_section(lesson.id) && !Part::PROOF.has(lesson.id))
+                    .filter(|lesson| !has_section(lesson.id) && !Self::PROOF.has(lesson.id))
                     .collect()
             }
         }
@@ -64,7 +68,7 @@ impl LessonSeries {
         let last = self.lessons().pop()?;
         let listed = Self::listed().flat_map(Self::lessons);
         let mut later = listed.skip_while(|lesson| lesson.id != last.id).skip(1);
-        later.find(|lesson| !Part::Path.has(lesson.id))
+        later.find(|lesson| !Self::Path.has(lesson.id))
     }
 }
 

@@ -16,8 +16,6 @@ impl Timeline {
     /// most calls return at once.
     pub(super) fn keep_to_budget(&mut self, ticks: u64) {
         let granularity = self.branch().checkpoints.granularity;
-        let beside = self.beside().map_or(0, |(_, run)| run.ticks());
-        let ticks = ticks + beside;
         if ticks.abs_diff(self.weighed_at) < SEGMENTS_BETWEEN_WEIGHINGS * granularity.segment {
             return;
         }
@@ -45,16 +43,14 @@ impl Timeline {
         weights.sum()
     }
 
-    /// The branch with the most unshared weight among those with a checkpoint to drop. The branch
-    /// beside comes last, and the shown branch never.
+    /// The branch with the most unshared weight among those with a checkpoint to drop. The shown branch is spared.
     fn next_to_shrink(&mut self) -> Option<&mut Branch> {
         let shown = self.branch().id;
-        let beside = self.beside().map(|(branch, _)| branch.id);
         let others = self.branches.iter_mut();
         let others = others.filter(|branch| branch.id != shown && branch.checkpoints.len() > 1);
         others.max_by_key(|branch| {
             let (all, own) = branch.checkpoints.weight();
-            (Some(branch.id) != beside, own, all)
+            (own, all)
         })
     }
 }

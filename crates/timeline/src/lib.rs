@@ -19,8 +19,7 @@
 //! - A [**moment**](Moment) is a tick and a simulated time.
 //! - A [**branch**](Branch) is one script, with a record of the part that has been simulated. An
 //!   act in the past **forks** a new branch, and the old one keeps its future.
-//! - The **playhead** is the current moment of the **shown** branch. A second branch can run
-//!   **beside** it for comparison.
+//! - The **playhead** is the current moment of the **shown** branch.
 //! - A **checkpoint** is a stored clone of a run. Clones share most of their memory.
 //! - A **segment** is a range of ticks in the search index. Its length doubles whenever the index is
 //!   full. Searches skip segments without a matching event.
@@ -49,9 +48,6 @@
 //! | `leader_spans` | who leads, and in which term |
 //! | `incidents` | the requests and faults |
 //! | `episodes` | the topics of the narration over time |
-//! | `second_branch` | the branch that runs beside the shown one |
-//! | `compare` | the differences between two worlds |
-//! | `divergence` | the search for the first difference between two branches |
 //! | `tempo` | the automatic playback speed |
 //! | [`spacetime`] | the data of a space-time diagram |
 //! | [`inspect`] | all fields of one item, and their changes |
@@ -59,8 +55,6 @@
 mod branch;
 mod budget;
 mod checkpoints;
-mod compare;
-mod divergence;
 mod episodes;
 mod incidents;
 pub mod inspect;
@@ -71,7 +65,6 @@ mod mark;
 mod moment;
 mod moves;
 mod removal;
-mod second_branch;
 mod segments;
 pub mod share;
 pub mod spacetime;
@@ -81,8 +74,6 @@ mod timelines;
 pub use branch::LabSender;
 pub use branch::{Branch, BranchId, ForkPoint, TakenStep};
 pub use checkpoints::Granularity;
-pub use compare::{Differences, NodeDifferences, OPERATIONS_MAX, Pair, differences};
-pub use divergence::{Divergence, DivergenceSearch, DivergenceStatus};
 pub use episodes::Episode;
 pub use incidents::{Incident, IncidentKind, MemberChange, ServerFault};
 pub use journey::{Direction, EventFilter, JourneyProgress, SearchTarget};

@@ -180,7 +180,6 @@ impl Timeline {
         self.shown = self
             .index_of(id)
             .expect("the caller has just found or made it");
-        self.beside = None;
         self.journey = Journey::new(self.branch(), None, destination);
         if let Some(journey) = &self.journey {
             self.run = journey.run.clone();

@@ -13,7 +13,6 @@ use super::journey::{Destination, Journey};
 use super::mark::Before;
 use super::moment::Moment;
 use super::moves::known_end;
-use super::second_branch::SecondBranch;
 
 pub const BRANCHES_MAX: usize = 32;
 /// A run stops above this [`World::weight`](flotilla_simulator::sim::World::weight): about ten million events of
@@ -58,9 +57,7 @@ pub struct Timeline {
     /// `true` during the journey to a newly shown branch, or to the moment at which a link opens.
     /// Acts are refused meanwhile.
     pub(super) switching: bool,
-    pub(super) beside: Option<SecondBranch>,
-    /// The sum of the ticks of the advancing run and the run beside, when the checkpoints were last
-    /// weighed.
+    /// The ticks of the advancing run, when the checkpoints were last weighed.
     pub(super) weighed_at: u64,
 }
 
@@ -78,7 +75,6 @@ impl Timeline {
             run,
             journey: None,
             switching: false,
-            beside: None,
             weighed_at: 0,
         }
     }

@@ -49,7 +49,7 @@ impl Sequence {
     /// Replays at most `max_ticks` towards `until`. Returns `true` once it is there.
     pub fn work(&mut self, branch: &Branch, until: Time, max_ticks: usize) -> bool {
         self.events
-            .work_with_run(branch, until, max_ticks, &mut |run, points, lines| {
+            .work(branch, until, max_ticks, &mut |run, points, lines| {
                 self.notes.observe(run, points, lines);
             })
     }

@@ -92,7 +92,7 @@ impl Learn {
                 None => NextStop::Chapter(&CHAPTERS[1]),
             };
         }
-        if series == LessonSeries::PATH
+        if series == LessonSeries::Path
             && let Some(next) = open.next()
         {
             return NextStop::Lesson(next.id);

@@ -1,7 +1,7 @@
 //! The one path through the course, and the reader's place on it.
 
 use flotilla_course::{
-    CHAPTERS, CHOSEN_LESSONS, ChapterSection, CourseChapter, CourseLesson, PATH, Part,
+    CHAPTERS, CHOSEN_LESSONS, ChapterSection, CourseChapter, CourseLesson, LessonSeries, PATH,
     ServerQuestion, TOUR,
 };
 
@@ -37,7 +37,7 @@ impl PathPart {
         match self {
             Self::Tour => vec![&TOUR],
             Self::Lessons => {
-                let mut lessons = Part::Path.lessons();
+                let mut lessons = LessonSeries::Path.lessons();
                 lessons.retain(|lesson| CHOSEN_LESSONS.contains(&lesson.id));
                 lessons
             }

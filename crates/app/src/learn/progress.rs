@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use flotilla_course::{ADDED_CARDS, CourseLesson, Part, ServerQuestion, replacement};
+use flotilla_course::{ADDED_CARDS, CourseLesson, LessonSeries, ServerQuestion, replacement};
 use flotilla_simulator::scenario::lesson::Lesson;
 
 use super::library::find;
@@ -205,8 +205,8 @@ impl ReaderProgress {
     }
 
     /// The number of lessons that are done, and the id of the first that is not.
-    pub fn in_part(&self, part: Part) -> (usize, Option<&'static str>) {
-        let mut open = part.lessons();
+    pub fn in_series(&self, series: LessonSeries) -> (usize, Option<&'static str>) {
+        let mut open = series.lessons();
         let all = open.len();
         open.retain(|lesson| !self.is_done(lesson));
         (all - open.len(), open.first().map(|lesson| lesson.id))

@@ -60,7 +60,7 @@ pub(super) fn tiles(
             .due_on(u32::MAX)
             .filter_map(|key| key.split_once('/')),
     );
-    let points = recaps.points_of(series, &missed);
+    let points = recaps.points(series, &missed);
 
     let lessons = points
         .iter()

@@ -9,7 +9,7 @@ use flotilla_app::note::{Arrival, Note};
 use flotilla_app::route::{ExamRoute, Route};
 use flotilla_app::screen::{Place, Screen};
 use flotilla_app::{Msg, ScriptCall};
-use flotilla_course::{CHAPTERS, LessonSeries, Part};
+use flotilla_course::{CHAPTERS, LessonSeries};
 
 use crate::browser::{Browser, Tab, project_file};
 
@@ -20,11 +20,8 @@ fn each_address_opens_its_screen_and_stays() {
         ("learn", Screen::Contents),
         ("search", Screen::Search),
         ("search/n%2F2%2B1+%E8%84%91", Screen::Search),
-        ("lesson/recap", Screen::Recap(LessonSeries::PATH)),
-        (
-            "lesson/recap/2",
-            Screen::Recap(LessonSeries::Part(Part::Chapter(1))),
-        ),
+        ("lesson/recap", Screen::Recap(LessonSeries::Path)),
+        ("lesson/recap/2", Screen::Recap(LessonSeries::Topic(1))),
         (
             "lesson/recap/electing-a-leader",
             Screen::Recap(LessonSeries::Section(&CHAPTERS[0].sections[3])),

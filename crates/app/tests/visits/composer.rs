@@ -11,7 +11,7 @@ use flotilla_app::screen::Screen;
 use flotilla_app::session::act::Act;
 use flotilla_course::draft::{DraftItem, HomeworkDraft, ItemField};
 use flotilla_course::grading::{ItemChange, Problem};
-use flotilla_course::{Part, check, reply, right_answers, students_copy};
+use flotilla_course::{LessonSeries, check, reply, right_answers, students_copy};
 use flotilla_exam::{Exercise, ExerciseId, Kind, Marks};
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::lesson::{Answer, Task};
@@ -281,7 +281,7 @@ fn mistake_names_its_item_and_line() {
 
 #[test]
 fn questions_and_tasks_of_the_course_work_alone() {
-    for listed in Part::Path.lessons().into_iter().step_by(2) {
+    for listed in LessonSeries::Path.lessons().into_iter().step_by(2) {
         let lesson = parse(&project_file(&format!("course/lessons/{}.toml", listed.id))).unwrap();
         let mut draft = HomeworkDraft {
             id: "a".into(),

@@ -41,7 +41,7 @@ screens! {
     Search => at("search/leader"),
     Challenges => at("challenges"),
     BeTheServer => at("be-the-server"),
-    Recap(LessonSeries::PATH) => at("lesson/recap"),
+    Recap(LessonSeries::Path) => at("lesson/recap"),
     Card => at("lesson/two-are-left/two-of-four"),
     Rules => at("rules"),
     Demonstration => at("rules/forget-vote/run"),

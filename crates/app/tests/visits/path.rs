@@ -47,7 +47,7 @@ fn first_lesson_leads_through_all_ten_to_their_recap() {
     let (met, stop) = go_through_lessons(&mut Tab::new(), PATH[0].0);
 
     assert_eq!(met, PATH.map(|(id, _)| id));
-    assert!(stop == NextStop::Recap(LessonSeries::PATH));
+    assert!(stop == NextStop::Recap(LessonSeries::Path));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use flotilla_search::experiment::{Distribution, Experiment, QUANTITIES, Unit};
+use flotilla_search::experiment::{Distribution, Experiment, Quantity, Unit};
 use flotilla_simulator::scenario::{Scenario, parse, write};
 use flotilla_timeline::share::{SharedRun, encode};
 use serde::{Deserialize, Serialize};
@@ -45,7 +45,7 @@ impl Measurement {
         asked: (u64, u64),
         seeds: Option<(u64, u64)>,
     ) -> Self {
-        let quantities = QUANTITIES.map(|(name, unit, meaning)| (name.to_owned(), unit, meaning));
+        let quantities = Quantity::ALL.map(|it| (it.name().to_owned(), it.unit(), it.meaning()));
         let stretches = scenario.measures.iter();
         let stretches = stretches.map(|stretch| (stretch.name.clone(), Unit::Time, ""));
         Self {
@@ -81,10 +81,10 @@ impl Measurement {
         let first_stretch = names.quantities.len().saturating_sub(stretches);
         let quantities = names.quantities.into_iter().enumerate();
         let quantities = quantities.map(|(place, SavedQuantity { quantity: name })| {
-            let built_in = QUANTITIES.into_iter().find(|(other, ..)| *other == name);
+            let built_in = Quantity::ALL.into_iter().find(|it| it.name() == name);
             match built_in {
                 _ if place >= first_stretch => Ok((name, Unit::Time, "")),
-                Some((_, unit, meaning)) => Ok((name, unit, meaning)),
+                Some(quantity) => Ok((name, quantity.unit(), quantity.meaning())),
                 None => Err(format!(
                     "this version of Flotilla does not know the quantity `{name}`; merge with the version that measured it"
                 )),

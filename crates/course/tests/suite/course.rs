@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use flotilla_course::{
-    COURSE, CardMoment, LessonSeries, PATH, Part, Recaps, all_lessons, feedback, open, reached,
+    COURSE, CardMoment, LessonSeries, PATH, Recaps, all_lessons, feedback, open, reached,
     replacement, solve,
 };
 use flotilla_raft::{LogIndex, Span};
@@ -40,11 +40,11 @@ pub fn run_at(id: &str, card: &str, moment: CardMoment) -> Run {
 #[test]
 fn recap_covers_every_lesson_and_marks_misses() {
     let recaps = Recaps::parse(&file("recaps")).expect("it is right");
-    assert_eq!(Part::Path.lessons().len(), PATH.len());
+    assert_eq!(LessonSeries::Path.lessons().len(), PATH.len());
     for series in LessonSeries::all().filter(|&series| series != LessonSeries::PROOF) {
         let lessons = Vec::from_iter(series.lessons().iter().map(|lesson| lesson.id));
         let missed = Vec::from_iter(lessons.iter().map(|&lesson| (lesson, "any")));
-        let points = recaps.points_of(series, &missed);
+        let points = recaps.points(series, &missed);
         assert!(points.len() <= 10, "{series:?} does not fit on a sheet");
         let marked = points.iter().filter(|(_, is_missed)| *is_missed);
         assert_eq!(
@@ -59,7 +59,7 @@ fn recap_covers_every_lesson_and_marks_misses() {
         ("first-election", "when-done"),
         ("a-promise-with-an-end", "half-speed"),
     ];
-    let mut points = recaps.points(Part::Chapter(0), &missed);
+    let mut points = recaps.points(LessonSeries::Topic(0), &missed);
     points.retain(|(_, is_missed)| *is_missed);
     assert_eq!(
         Vec::from_iter(points.iter().map(|(point, _)| &point.card)),

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 use flotilla_course::{
-    AttackOutcome, Part, ProofPremise, RivalLog, TwoGroups, check, open, play_attack,
+    AttackOutcome, LessonSeries, ProofPremise, RivalLog, TwoGroups, check, open, play_attack,
 };
 use flotilla_raft::{NodeId, NodeSet, RuleChange};
 use flotilla_rules::{ProofDamage, RuleSet, RuleVerdict, THEOREMS, definition};
@@ -19,7 +19,7 @@ use crate::course::lesson;
 fn attacks_stop_where_the_claim_fails() {
     let mut wrong = Vec::new();
     let mut steps = 0;
-    for listed in Part::PROOF.lessons() {
+    for listed in LessonSeries::PROOF.lessons() {
         let written = lesson(listed.id);
         for card in &written.lesson.as_ref().expect("a lesson").cards {
             let Some(step) = card.task.step() else {
@@ -65,7 +65,11 @@ fn attacks_stop_where_the_claim_fails() {
 
 #[test]
 fn map_has_exactly_the_premises_of_the_steps() {
-    for (place, (theorem, listed)) in THEOREMS.iter().zip(Part::PROOF.lessons()).enumerate() {
+    for (place, (theorem, listed)) in THEOREMS
+        .iter()
+        .zip(LessonSeries::PROOF.lessons())
+        .enumerate()
+    {
         assert_eq!(theorem.property.name(), listed.id);
         let written = lesson(listed.id);
         let cards = &written.lesson.as_ref().expect("a lesson").cards;

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use flotilla_course::{CHAPTERS, FigureMoment, LessonSeries, Part};
+use flotilla_course::{CHAPTERS, FigureMoment, LessonSeries};
 use flotilla_text::i18n::Lang;
 
 use crate::course::ids;
@@ -43,7 +43,7 @@ fn sections_name_real_lessons_and_the_path_first() {
         let found = LessonSeries::Section(section).lessons();
         assert_eq!(found.len(), section.lessons.len(), "{section:?}");
         assert!(
-            found.is_sorted_by_key(|lesson| !Part::Path.has(lesson.id)),
+            found.is_sorted_by_key(|lesson| !LessonSeries::Path.has(lesson.id)),
             "{section:?}"
         );
     }
@@ -51,10 +51,10 @@ fn sections_name_real_lessons_and_the_path_first() {
 
 #[test]
 fn recaps_lead_through_all_lessons_beside_the_path() {
-    let mut reached = Part::Path.lessons();
+    let mut reached = LessonSeries::Path.lessons();
     let mut next = LessonSeries::listed().next();
     while let Some(series) = next {
-        assert_ne!(series, LessonSeries::PATH);
+        assert_ne!(series, LessonSeries::Path);
         reached.extend(series.lessons());
         next = series
             .following_lesson()

@@ -6,7 +6,7 @@ use flotilla_simulator::scenario::{Expectation, Run, all_hold};
 use flotilla_simulator::sim::kv::{Operation, SharedCommand};
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, OperationStep, World};
 
-use super::{QUANTITIES, Quantity};
+use super::Quantity;
 
 /// Assumed size of a message without its entries.
 const MESSAGE_BYTES: u64 = 40;
@@ -66,7 +66,7 @@ pub(super) struct RunMeter {
     bytes: u64,
     stretches: Vec<StretchMeter>,
     /// The values of each [`Quantity`].
-    values: [RunValues; QUANTITIES.len()],
+    values: [RunValues; Quantity::ALL.len()],
 }
 
 impl RunMeter {

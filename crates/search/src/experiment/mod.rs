@@ -35,17 +35,26 @@ macro_rules! quantities {
         }
 
         impl Quantity {
-            pub const ALL: [Self; QUANTITIES.len()] = [$(Self::$quantity),+];
+            pub const ALL: [Self; [$($name),+].len()] = [$(Self::$quantity),+];
+
+            /// The name in results.
+            pub const fn name(self) -> &'static str {
+                [$($name),+][self as usize]
+            }
+
+            pub const fn unit(self) -> Unit {
+                [$(Unit::$unit),+][self as usize]
+            }
+
+            pub const fn meaning(self) -> &'static str {
+                [$($meaning),+][self as usize]
+            }
 
             /// The name in the page.
             pub fn get(self, lang: Lang) -> &'static str {
                 [$($title),+][self as usize].get(lang)
             }
         }
-
-        /// The name in results, the unit and the meaning of each [`Quantity`], in their order.
-        pub const QUANTITIES: [(&str, Unit, &str); [$($name),+].len()] =
-            [$(($name, Unit::$unit, $meaning)),+];
     };
 }
 
@@ -78,13 +87,13 @@ pub struct Experiment {
     pub failed: u64,
     /// The smallest seed of a failed run.
     pub first_failed: Option<u64>,
-    /// A distribution for each of [`QUANTITIES`], and then for each of the scenario's `[[measure]]` tables.
+    /// A distribution for each [`Quantity`], and then for each of the scenario's `[[measure]]` tables.
     pub measured: Vec<Distribution>,
 }
 
 impl Experiment {
     pub fn new(scenario: &Scenario) -> Self {
-        let quantities = QUANTITIES.len() + scenario.measures.len();
+        let quantities = Quantity::ALL.len() + scenario.measures.len();
         Self {
             runs: 0,
             failed: 0,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use flotilla_raft::Rule;
-use flotilla_search::experiment::{Experiment, QUANTITIES, Quantity, for_any_seed};
+use flotilla_search::experiment::{Experiment, Quantity, for_any_seed};
 use flotilla_simulator::scenario::{Run, Scenario, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{Config, Happening};
@@ -76,7 +76,7 @@ fn leaderless_time_matches_events() {
         );
     }
     // The first leader of each run, and the three after a crash.
-    assert_eq!(whole.measured[QUANTITIES.len()].count(), 60 * 4);
+    assert_eq!(whole.measured[Quantity::ALL.len()].count(), 60 * 4);
     assert_eq!(measured(Quantity::ClientWaits).count(), 60);
 
     let mut joined = none();

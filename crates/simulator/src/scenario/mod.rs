@@ -5,7 +5,6 @@
 mod causes;
 mod expect;
 mod figure;
-mod first_violation;
 mod format;
 mod further_answers;
 pub mod lesson;
@@ -23,7 +22,6 @@ mod verb;
 
 pub use expect::all_hold;
 pub use figure::{DecisionKind, FigureChart, FigureLook, FigureQuestion, FigureRuns, FigureScript};
-pub use first_violation::first_violation_time;
 pub use format::{
     Error, LectureScript, MAX_CAPTION_CHARS, MAX_DURATION, MAX_ERRORS, MAX_FILE_BYTES,
     MAX_LECTURE_RUNS, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, MAX_STEPS, MAX_STOPS, MAX_TEXT_BYTES,

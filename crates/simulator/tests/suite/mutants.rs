@@ -4,7 +4,7 @@
 use flotilla_raft::{LogIndex, Policy, RuleChange};
 use flotilla_simulator::check::{Guarantee, Property};
 use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::scenario::{Fact, Run, Scenario, Verb, first_violation_time};
+use flotilla_simulator::scenario::{Fact, Run, Scenario, Verb};
 use flotilla_text::i18n::Lang;
 use test_support::{at_millis, broken_guarantee, file, names, run_of, s, wrong_rules};
 
@@ -77,20 +77,6 @@ fn correct_rule_is_safe_with_every_seed() {
                 assert_eq!(run.monitor().liveness_exemption(), None, "{title}");
             }
         }
-    }
-}
-
-#[test]
-fn finds_time_of_first_violation() {
-    for mutant in wrong_rules() {
-        let wrong = file(&wrong_file(mutant));
-        let fall = first_violation_time(&wrong).expect("something falls");
-        assert!(fall <= wrong.until, "{mutant}");
-        assert_eq!(
-            first_violation_time(&file(&twin_file(mutant))),
-            None,
-            "{mutant}"
-        );
     }
 }
 

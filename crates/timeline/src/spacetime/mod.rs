@@ -14,7 +14,7 @@ use builder::DiagramBuilder;
 pub use cone::Cone;
 use flotilla_raft::{MessageKind, Term, Time};
 use flotilla_simulator::scenario::{Advance, Run};
-use flotilla_simulator::sim::{Host, LossCause, World};
+use flotilla_simulator::sim::{Host, LossCause};
 use flotilla_text::i18n::Lang;
 
 use super::branch::Branch;
@@ -180,25 +180,8 @@ impl SpaceTime {
 
     /// Extends the stretch by at most `max_ticks` towards `until`, or towards the end of the branch
     /// if that is earlier. Returns `true` once it is there. Pass the same branch in every call.
-    pub fn work(&mut self, branch: &Branch, until: Time, max_ticks: usize) -> bool {
-        self.work_observed(branch, until, max_ticks, &mut |_, _| {})
-    }
-
-    /// Like [`Self::work`]. Whenever lines may have been added, `observe` gets the world of that moment and all lines.
-    pub fn work_observed(
-        &mut self,
-        branch: &Branch,
-        until: Time,
-        max_ticks: usize,
-        observe: &mut dyn FnMut(&World, &[DiagramLine]),
-    ) -> bool {
-        self.work_with_run(branch, until, max_ticks, &mut |run, _, lines| {
-            observe(run.world(), lines)
-        })
-    }
-
-    /// Like [`Self::work_observed`], but `observe` gets the whole run, and the points, too.
-    pub fn work_with_run(
+    /// Whenever points or lines may have been added, `observe` is called.
+    pub fn work(
         &mut self,
         branch: &Branch,
         until: Time,

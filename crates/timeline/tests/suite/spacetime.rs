@@ -48,7 +48,7 @@ fn timeline(text: &str, segment: u64) -> Timeline {
 
 fn stretch(timeline: &Timeline, from: Time, until: Time) -> SpaceTime {
     let mut stretch = SpaceTime::from(timeline.branch(), from);
-    while !stretch.work(timeline.branch(), until, FRAME) {}
+    while !stretch.work(timeline.branch(), until, FRAME, &mut |_, _, _| {}) {}
     stretch
 }
 
@@ -277,10 +277,10 @@ fn incremental_interval_matches_complete_one() {
     let at_once = stretch(&timeline, from, until);
     let mut grown = SpaceTime::from(timeline.branch(), from);
     for until in (600_000..=1_900_000).step_by(1_300) {
-        while !grown.work(timeline.branch(), Time(until), FRAME) {}
+        while !grown.work(timeline.branch(), Time(until), FRAME, &mut |_, _, _| {}) {}
         assert_eq!(grown.until(), Some(Time(until)));
     }
-    while !grown.work(timeline.branch(), until, FRAME) {}
+    while !grown.work(timeline.branch(), until, FRAME, &mut |_, _, _| {}) {}
     assert_eq!(grown.points(), at_once.points());
     assert_eq!(grown.lines(), at_once.lines());
 }

@@ -4,7 +4,7 @@ use flotilla_app::learn::{Cover, Learn, LearnMsg, PathPart, library};
 use flotilla_app::route::{CardRoute, ExamRoute, Route};
 use flotilla_app::screen::Place;
 use flotilla_course::draft::ReadyWorksheet;
-use flotilla_course::{FigureMoment, LessonSeries, Part, TOUR};
+use flotilla_course::{FigureMoment, LessonSeries, TOUR};
 use flotilla_text::i18n::{catalogue, labelled, paragraph};
 use yew::prelude::*;
 
@@ -227,7 +227,7 @@ impl Contents<'_> {
                     { link("button", &texts.go_on(card.lesson.title.get(texts.lang())), &Route::Card(route)) }
                 }
                 if due > 0 { { button_with("", review, press(app, || LearnMsg::Review)) } }
-                if self.next.is_none() { { link("button primary", texts.recap(), &Route::Recap(LessonSeries::PATH)) } }
+                if self.next.is_none() { { link("button primary", texts.recap(), &Route::Recap(LessonSeries::Path)) } }
             </>
         }
     }
@@ -241,7 +241,7 @@ impl Contents<'_> {
         } = *self;
         let lang = texts.lang();
         let challenges = ChallengeTexts::new(lang);
-        let proof = match learn.progress.in_part(Part::PROOF) {
+        let proof = match learn.progress.in_series(LessonSeries::PROOF) {
             (_, Some(open)) => Route::Card(CardRoute::of_course(open, "")),
             (_, None) => Route::Recap(LessonSeries::PROOF),
         };

@@ -2,7 +2,7 @@
 
 use flotilla_app::learn::{Learn, library};
 use flotilla_app::route::Route;
-use flotilla_course::{CHAPTERS, CourseChapter, CourseLesson, LessonSeries, PATH, Part};
+use flotilla_course::{CHAPTERS, CourseChapter, CourseLesson, LessonSeries, PATH};
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub(in crate::ui::places) fn all_lessons(app: &AppHandle) -> Html {
         <main key="lessons" class="place stack-top contents" id={CLUSTER} tabindex="-1">
             <header class="row-lines">
                 <h2>{ texts.finish() }</h2>
-                { link("", &labelled(texts.recap(), texts.path(), texts.lang()), &Route::Recap(LessonSeries::PATH)) }
+                { link("", &labelled(texts.recap(), texts.path(), texts.lang()), &Route::Recap(LessonSeries::Path)) }
             </header>
             <section class="all-lessons" aria-label={texts.lessons()}>
                 { for (1..).zip(CHAPTERS).map(|(number, chapter)| lessons.of_chapter(number, chapter)) }
@@ -83,7 +83,7 @@ impl LessonList<'_> {
                     <p>{ texts.proof_is() }</p>
                     { link("", texts.recap(), &Route::Recap(LessonSeries::PROOF)) }
                 </header>
-                <ol>for lesson in Part::PROOF.lessons() { <li class="tile">{ self.button(lesson) }</li> }</ol>
+                <ol>for lesson in LessonSeries::PROOF.lessons() { <li class="tile">{ self.button(lesson) }</li> }</ol>
             </section>
         }
     }
@@ -92,7 +92,7 @@ impl LessonList<'_> {
     fn row(&self, series: LessonSeries, name: &str, heading: Html) -> Html {
         let texts = self.texts;
         let lessons = series.lessons();
-        let on_path = lessons.partition_point(|lesson| Part::Path.has(lesson.id));
+        let on_path = lessons.partition_point(|lesson| LessonSeries::Path.has(lesson.id));
         let Some((shown, folded)) = lessons.split_at_checked(on_path.max(1)) else {
             return Html::default();
         };
@@ -134,7 +134,7 @@ impl LessonList<'_> {
             return html! { <button type="button" class="quiet" onclick={open_lesson(app, id)}>{ title }{ for result }</button> };
         };
 
-        let (_, next) = learn.progress.in_part(Part::Path);
+        let (_, next) = learn.progress.in_series(LessonSeries::Path);
         html! {
             <button type="button" class="quiet on-path" aria-current={(next == Some(id)).then_some("step")} onclick={open_lesson(app, id)}>
                 <span class="cover">

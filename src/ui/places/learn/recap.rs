@@ -3,7 +3,7 @@
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::learn::{LearnMsg, Tile};
 use flotilla_app::route::{ExamRoute, Route};
-use flotilla_course::{LessonSeries, Part};
+use flotilla_course::LessonSeries;
 use yew::prelude::*;
 
 use super::texts::LessonTexts;
@@ -25,10 +25,8 @@ pub(in crate::ui::places) fn recap(app: &AppHandle, series: LessonSeries) -> Htm
     let first = recap.iter().flatten().flatten().next();
 
     let name = match series {
-        LessonSeries::PATH => Some(texts.path()),
-        LessonSeries::Part(Part::Chapter(_)) => {
-            first.map(|tile| tile.card.lesson.chapter.get(texts.lang()))
-        }
+        LessonSeries::Path => Some(texts.path()),
+        LessonSeries::Topic(_) => first.map(|tile| tile.card.lesson.chapter.get(texts.lang())),
         LessonSeries::Section(section) => Some(section.heading.get(texts.lang())),
         LessonSeries::Remaining => Some(texts.remaining()),
     };
@@ -41,7 +39,7 @@ pub(in crate::ui::places) fn recap(app: &AppHandle, series: LessonSeries) -> Htm
                     <p class="hint">{ texts.recap_is() }</p>
                 </div>
                 <div class="buttons">
-                    if series == LessonSeries::PATH {
+                    if series == LessonSeries::Path {
                         { to_proof(app, texts) }{ to_practice("button", texts) }
                     } else if let Some(lesson) = series.following_lesson() {
                         { button("primary", texts.next_lesson(), open_lesson(app, lesson.id)) }
@@ -81,8 +79,13 @@ fn map(texts: LessonTexts) -> Html {
 
 /// Opens the first lesson of *Why Raft is safe* that is not done.
 fn to_proof(app: &AppHandle, texts: LessonTexts) -> Html {
-    let open = app.state().learn().progress.in_part(Part::PROOF).1;
-    let id = open.unwrap_or(Part::PROOF.lessons()[0].id);
+    let open = app
+        .state()
+        .learn()
+        .progress
+        .in_series(LessonSeries::PROOF)
+        .1;
+    let id = open.unwrap_or(LessonSeries::PROOF.lessons()[0].id);
     button("primary", texts.proof(), open_lesson(app, id))
 }
 

@@ -9,7 +9,7 @@ use flotilla_app::rules::{
     Inquiry, JudgedRules, PredictedVerdict, RuleSearch, RulesMsg, RulesState, RulesUse,
     rules_address,
 };
-use flotilla_course::{Part, RULE_CHALLENGES, ServerQuestion};
+use flotilla_course::{LessonSeries, RULE_CHALLENGES, ServerQuestion};
 use flotilla_raft::{Policy, RuleChange};
 use flotilla_rules::{ChangedRule, Judgement, JudgingProgress, ProofDamage, RuleSet, RuleVerdict};
 use flotilla_text::i18n::labelled;
@@ -245,7 +245,10 @@ impl VerdictCard<'_> {
     fn proof_map(&self, judgement: &Judgement) -> Option<Html> {
         let damage = ProofDamage::of(&self.rules.set, Some(judgement));
         let is_covered = damage.changed.iter().any(|clause| clause.is_in_figure_2());
-        let first_step = Route::Card(CardRoute::of_course(Part::PROOF.lessons()[0].id, ""));
+        let first_step = Route::Card(CardRoute::of_course(
+            LessonSeries::PROOF.lessons()[0].id,
+            "",
+        ));
         is_covered.then(|| {
             html! {
                 <>

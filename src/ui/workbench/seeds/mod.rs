@@ -8,9 +8,7 @@ use std::rc::Rc;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::Act;
 use flotilla_raft::Span;
-use flotilla_search::experiment::{
-    Distribution, Experiment, QUANTITIES, Quantity, Unit, for_any_seed,
-};
+use flotilla_search::experiment::{Distribution, Experiment, Quantity, Unit, for_any_seed};
 use flotilla_simulator::scenario::{Scenario, write};
 use gloo_events::EventListener;
 use js_sys::Array;
@@ -176,9 +174,8 @@ fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
     };
     let runs = experiment.as_ref().map_or(0, |experiment| experiment.runs);
     // In the order of `Experiment::measured`.
-    let quantities = Quantity::ALL.into_iter().zip(QUANTITIES);
-    let names = quantities.map(|(quantity, (_, unit, _))| (quantity.get(texts.lang()), unit));
-    let names = names.chain(
+    let names = Quantity::ALL.map(|quantity| (quantity.get(texts.lang()), quantity.unit()));
+    let names = names.into_iter().chain(
         scenario
             .measures
             .iter()

@@ -8,9 +8,11 @@ use flotilla_raft::{Configuration, NodeId, NodeSet, Role};
 use flotilla_simulator::explain::state::waiting;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{NetworkChange, Outcome, Server, World};
-use flotilla_timeline::OPERATIONS_MAX;
 
 use crate::session::view::{DiskView, NodeView, OperationView, RequestFlaw, RoleView};
+
+/// Only this many of the newest operations are shown: older ones are over.
+const OPERATIONS_MAX: usize = 200;
 
 /// Returns the servers in order of their numbers.
 pub(crate) fn nodes(world: &World) -> impl Iterator<Item = NodeView> {

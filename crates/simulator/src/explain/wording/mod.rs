@@ -48,7 +48,7 @@ pub use line::{Line, Topic};
 pub use numbers::ServerGroup;
 pub use operations::short_form;
 pub(crate) use operations::{client_name, quoted, shortened};
-pub use operations::{leg_departs, leg_words, on_one_line};
+pub use operations::{leg_words, on_one_line};
 pub use placeholders::{
     Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share,
     TheClient, Voters,

@@ -240,11 +240,6 @@ impl OperationLine {
     }
 }
 
-/// [`leg_words`] for the departure, in English.
-pub fn leg_departs(leg: &Leg, world: &World) -> Option<String> {
-    leg_words(leg, world, false, Lang::English)
-}
-
 /// Says that an operation or its answer leaves, or `arrives` at, a client, the proxy or a node.
 pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<String> {
     let record = world.operation(leg.operation)?;

@@ -21,12 +21,7 @@ pub(super) struct Goal {
 }
 
 impl Run {
-    /// Watches for a goal from that time on, without a deadline.
-    pub fn watch_goal(&mut self, from: Time, expectation: &Expectation) {
-        self.watch_any_goal(from, std::slice::from_ref(expectation));
-    }
-
-    /// Like [`Self::watch_goal`], but any one of the goals is enough. The first says how long it must last.
+    /// Watches for any one of the goals from that time on, without a deadline. The first says how long it must last.
     pub fn watch_any_goal(&mut self, from: Time, goals: &[Expectation]) {
         let Some(first) = goals.first() else { return };
         let patient = Expectation {

@@ -10,8 +10,8 @@ use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::metrics::FigureLine;
 use flotilla_simulator::scenario::{self, Run, Scenario, Selector, Verb};
 use flotilla_timeline::{
-    Branch, Direction, DivergenceSearch, DivergenceStatus, EventFilter, Granularity,
-    JourneyProgress, MarkKind, MarkKinds, Moment, PlayOutcome, SearchTarget, Timeline, differences,
+    Branch, Direction, EventFilter, Granularity, JourneyProgress, MarkKind, MarkKinds, Moment,
+    PlayOutcome, SearchTarget, Timeline,
 };
 use proptest::prelude::*;
 use test_support::{run, run_of, s, scenario};
@@ -67,31 +67,6 @@ fn assert_is_as_straight(timeline: &Timeline) {
         "at {:?}",
         timeline.moment()
     );
-}
-
-/// Finishes the search in small portions, and asserts that its progress never goes back.
-fn look(search: &mut DivergenceSearch, one: &Branch, other: &Branch) -> DivergenceStatus {
-    let mut before = 0.0;
-    loop {
-        match search.work(one, other, 97) {
-            DivergenceStatus::UnderWay(part) => {
-                assert!((before..=1.0).contains(part), "{part} after {before}");
-                before = *part;
-            }
-            parted => return parted.clone(),
-        }
-    }
-}
-
-fn divergence(one: &Branch, other: &Branch) -> DivergenceStatus {
-    let mut search = DivergenceSearch::new(one, other);
-    let parted = look(&mut search, one, other);
-    let last = match &parted {
-        DivergenceStatus::At(parting) => Some(parting.last),
-        _ => None,
-    };
-    assert_eq!(last, parts_at(one, other));
-    parted
 }
 
 /// Rebuilds the timeline from its saved scripts and their ends.
@@ -158,7 +133,6 @@ enum Act {
     Find(bool, u8),
     End,
     Extend,
-    Beside(usize),
 }
 
 fn act() -> impl Strategy<Value = Act> {
@@ -182,7 +156,6 @@ fn act() -> impl Strategy<Value = Act> {
         3 => (any::<bool>(), 0..9_u8).prop_map(|(back, kind)| Act::Find(back, kind)),
         1 => Just(Act::End),
         1 => Just(Act::Extend),
-        2 => (0..8_usize).prop_map(Act::Beside),
     ]
 }
 
@@ -248,10 +221,8 @@ fn go(timeline: &mut Timeline, act: &Act) {
         }
         Act::End => timeline.seek_end(),
         Act::Extend => timeline.extend(),
-        Act::Beside(place) => timeline.put_beside(Some(id(place, timeline))),
     }
     arrive(timeline);
-    while !timeline.keep_beside(FRAME) {}
 }
 
 proptest! {
@@ -266,13 +237,6 @@ proptest! {
         for act in &acts {
             perform(&mut timeline, act);
             assert_is_as_straight(&timeline);
-            if let Some((branch, beside)) = timeline.beside() {
-                let straight = straight(branch.script(), beside.is_open_ended(), Moment::of(beside));
-                assert!(full_state(beside) == full_state(&straight));
-                assert!(beside.world().now() == timeline.moment().at || beside.has_ended());
-                let same = branch.id() == timeline.branch().id() && beside.ticks() == timeline.moment().tick;
-                assert!(!same || differences(beside.world(), timeline.run().world()).is_empty());
-            }
         }
     }
 
@@ -290,10 +254,10 @@ proptest! {
             let Some(parent) = timeline.branches().iter().find(|other| Some(other.id()) == parent) else {
                 continue;
             };
-            match divergence(branch, parent) {
-                DivergenceStatus::At(parted) => prop_assert!(parted.next.iter().all(|(at, _)| *at >= branch.begin().at)),
+            match parts_at(branch, parent) {
+                Some(at) => prop_assert!(at >= branch.begin().at),
                 // Both branches have the same act, or one of them has not reached it yet.
-                _ => {
+                None => {
                     let step = branch.begin().step;
                     let is_same = branch.script().steps.get(step) == parent.script().steps.get(step);
                     let taken = branch.done().iter().find(|done| done.step == step);
@@ -301,47 +265,6 @@ proptest! {
                     prop_assert!(is_same || taken.is_none_or(|done| end < done.tick));
                 }
             }
-            prop_assert_eq!(divergence(branch, branch), DivergenceStatus::NotYet);
-        }
-    }
-
-    #[test]
-    fn search_resumes_where_branches_last_agreed(
-        seed in 0..1_000_u64,
-        acts in prop::collection::vec(act(), 1..20),
-        parts in prop::collection::vec(0..400_000_u64, 1..20),
-    ) {
-        let mut timeline = wild_timeline(seed);
-        for act in &acts {
-            perform(&mut timeline, act);
-        }
-        // Each branch starts unsimulated, and grows during the search.
-        let scripts: Vec<_> = timeline.branches().iter().map(|branch| Arc::new(branch.saved())).collect();
-        let last = scripts.len() - 1;
-        let mut again = Timeline::of_branches(scripts, last).expect("they are of one run").with_granularity(coarse(seed));
-        let [one, other] = [last, 0].map(|place| again.branches()[place].id());
-        let mut search = DivergenceSearch::new(&again.branches()[last], &again.branches()[0]);
-        again.put_beside(Some(other));
-        for (turn, part) in parts.into_iter().enumerate() {
-            let until = Time(again.moment().at.0 + part);
-            while again.play(until, FRAME, &mut |_| {}) == PlayOutcome::Part {}
-            while !again.keep_beside(FRAME) {}
-            if turn == 3 {
-                perform(&mut again, &Act::Write(1));
-                again.put_beside(Some(other));
-            }
-            let branch = |id| again.branches().iter().find(|branch| branch.id() == id).expect("it is there");
-            let (one, other) = (branch(one), branch(other));
-            if turn % 2 == 0 {
-                search.swap_branches();
-                look(&mut search, other, one);
-                search.swap_branches();
-            }
-            let found = match look(&mut search, one, other) {
-                DivergenceStatus::At(parting) => Some(parting.last),
-                _ => None,
-            };
-            prop_assert_eq!(found, parts_at(one, other));
         }
     }
 

@@ -157,7 +157,7 @@ impl Target {
                     on_to(branch, now, kind, Time(now.at.0 + 500_000))
                 }
             }
-            Act::Discard(_) | Act::Extend | Act::Beside(_) => Self::Same,
+            Act::Discard(_) | Act::Extend => Self::Same,
             _ => Self::Act,
         }
     }
@@ -283,8 +283,8 @@ fn on_to(branch: &Branch, now: Moment, kind: MarkKind, until: Time) -> Target {
     found.map_or(Target::Same, Target::JustAfter)
 }
 
-/// The last shared moment, if both branches have been simulated beyond it.
-pub fn parts_at(one: &Branch, other: &Branch) -> Option<Moment> {
+/// The time of the first tick that differs, if both branches have been simulated so far.
+pub fn parts_at(one: &Branch, other: &Branch) -> Option<Time> {
     let last = one.end().tick.min(other.end().tick);
     let mut digests = Vec::new();
     walk(
@@ -292,25 +292,24 @@ pub fn parts_at(one: &Branch, other: &Branch) -> Option<Moment> {
         one.is_open_ended(),
         Time(u64::MAX),
         |walked| {
-            digests.push((walked.run.world().digest(), Moment::of(walked.run)));
+            digests.push((walked.run.world().digest(), walked.run.world().now()));
             walked.run.ticks() < last
         },
     );
-    let mut shared = None;
+    let mut parted = None;
     walk(
         other.script(),
         other.is_open_ended(),
         Time(u64::MAX),
         |walked| {
-            let (digest, moment) = digests[walked.run.ticks() as usize];
-            if digest == walked.run.world().digest() {
-                shared = Some(moment);
-                return walked.run.ticks() < last;
+            let (digest, at) = digests[walked.run.ticks() as usize];
+            if digest != walked.run.world().digest() {
+                parted = Some(at.min(walked.run.world().now()));
             }
-            false
+            parted.is_none() && walked.run.ticks() < last
         },
     );
-    shared.filter(|moment| moment.tick < last)
+    parted
 }
 
 /// The ticks up to `until` with an event of this kind. With a `node`, only events that concern it.
