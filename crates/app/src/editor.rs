@@ -34,7 +34,7 @@ pub struct Draft {
 
 impl Draft {
     /// Quicker than opening the text, which simulates the runs of a lecture.
-    pub fn checked(text: String) -> Self {
+    pub(crate) fn checked(text: String) -> Self {
         let result = if scenario::is_lecture(&text) {
             scenario::LectureScript::parse(&text).map(|_| None)
         } else {

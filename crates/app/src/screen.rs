@@ -23,7 +23,7 @@ impl Place {
         Self::Teach,
     ];
 
-    pub const fn first_screen(self) -> Screen {
+    pub(crate) const fn first_screen(self) -> Screen {
         match self {
             Self::Lab => Screen::Lab,
             Self::Learn => Screen::Contents,

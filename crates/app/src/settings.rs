@@ -62,7 +62,7 @@ pub struct StepSettings {
 }
 
 impl ClusterSettings {
-    pub fn new(mut config: Config, seed: u64) -> Self {
+    pub(crate) fn new(mut config: Config, seed: u64) -> Self {
         let by_step = StepSettings::of(&config);
         config.network = NetworkConfig::default();
         config.proxy.reads = ReadFrom::Leader;

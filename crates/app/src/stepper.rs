@@ -24,7 +24,7 @@ pub(crate) enum CaptionMove {
 }
 
 impl Stepper {
-    pub const fn turn(&self, back: bool) -> CaptionMove {
+    pub(crate) const fn turn(&self, back: bool) -> CaptionMove {
         match (self.phase, back) {
             // Either key ends a detour, and a second press must not skip a caption.
             (CaptionPhase::Detour, _) | (CaptionPhase::Approaching, false) => {

@@ -22,7 +22,7 @@ pub(crate) fn image_parts(image: &str) -> Option<(&str, &str)> {
 }
 
 impl<'a> FigureBlock<'a> {
-    pub fn parse(chapter: &'a str, lines: &[&'a str]) -> Option<Self> {
+    pub(crate) fn parse(chapter: &'a str, lines: &[&'a str]) -> Option<Self> {
         let experiment = lines.last()?.strip_prefix(&format!("> **{TRY_IT}** "));
         let lines = match experiment {
             Some(_) => lines[..lines.len() - 1].strip_suffix(&[">"])?,
@@ -46,7 +46,7 @@ impl<'a> FigureBlock<'a> {
         })
     }
 
-    pub fn texts(&self) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &'a str> {
         let alternatives = self.pictures.iter().map(|&(alternative, _)| alternative);
         alternatives
             .filter(|alternative| !alternative.is_empty())

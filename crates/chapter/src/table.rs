@@ -7,7 +7,7 @@ pub struct TableBlock<'a> {
 
 impl<'a> TableBlock<'a> {
     /// `None` unless a line of dashes follows the head, and each row has a cell for each column.
-    pub fn parse(lines: &[&'a str]) -> Option<Self> {
+    pub(crate) fn parse(lines: &[&'a str]) -> Option<Self> {
         let [head, dashes, rows @ ..] = lines else {
             return None;
         };
@@ -19,7 +19,7 @@ impl<'a> TableBlock<'a> {
         (has_dashes && is_complete).then_some(Self { columns, rows })
     }
 
-    pub fn texts(&self) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &'a str> {
         let cells = self.columns.iter().chain(self.rows.iter().flatten());
         cells.copied().filter(|cell| !cell.is_empty())
     }

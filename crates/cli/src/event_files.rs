@@ -64,7 +64,7 @@ pub struct Record {
 }
 
 impl Record {
-    pub fn create(path: &Path, format: RecordFormat, of_several: bool) -> io::Result<Self> {
+    pub(crate) fn create(path: &Path, format: RecordFormat, of_several: bool) -> io::Result<Self> {
         let mut record = Self {
             file: BufWriter::new(files::create(path)?),
             format,
@@ -80,18 +80,18 @@ impl Record {
     }
 
     /// Writes a heading for the events that follow.
-    pub fn head(&mut self, name: &str) -> io::Result<()> {
+    pub(crate) fn head(&mut self, name: &str) -> io::Result<()> {
         writeln!(self.file, "# {name}")
     }
 
     /// `true` for a trace that `flotilla trace` would refuse as too long.
-    pub const fn is_too_long(&self) -> bool {
+    pub(crate) const fn is_too_long(&self) -> bool {
         let (bytes, lines) = self.written;
         matches!(self.format, RecordFormat::Trace(_))
             && (bytes > MAX_TRACE_BYTES || lines > MAX_TRACE_LINES)
     }
 
-    pub fn finish(&mut self) -> io::Result<()> {
+    pub(crate) fn finish(&mut self) -> io::Result<()> {
         self.file.flush()
     }
 

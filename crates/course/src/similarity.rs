@@ -32,7 +32,7 @@ pub enum Similarity {
 }
 
 impl Similarity {
-    pub fn say(&self, lang: Lang) -> String {
+    pub(crate) fn say(&self, lang: Lang) -> String {
         let (Self::Timing(all) | Self::Order(all)) = self;
         let named = all.iter().take(3);
         let named =

@@ -204,7 +204,7 @@ impl Decision {
     }
 
     /// The check that the logs mark beside a question. A deposed leader also answers the message that deposes it.
-    pub fn check_for(&self, question: Option<&WhyQuestion>) -> Option<&RuleCheck> {
+    pub(crate) fn check_for(&self, question: Option<&WhyQuestion>) -> Option<&RuleCheck> {
         let higher_term = self
             .checks
             .iter()

@@ -134,7 +134,7 @@ impl Deed {
     }
 
     /// `None` if the deed's sentence is the whole answer.
-    pub fn question(&self) -> Option<WhyQuestion> {
+    pub(crate) fn question(&self) -> Option<WhyQuestion> {
         let Some(Happening::Rule(server, rule)) = self.report else {
             return None;
         };

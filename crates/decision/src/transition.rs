@@ -67,7 +67,7 @@ pub(crate) struct Transition<'a> {
 
 impl<'a> Transition<'a> {
     /// `None` if no server got an input in the last event of `world`.
-    pub fn between(earlier: &'a World, world: &'a World) -> Option<Self> {
+    pub(crate) fn between(earlier: &'a World, world: &'a World) -> Option<Self> {
         let (server, input) = input(earlier, world)?;
         let before = earlier.server(server)?.node()?;
         let after = world.server(server)?.node()?;
@@ -92,12 +92,12 @@ impl<'a> Transition<'a> {
         })
     }
 
-    pub fn reported(&self, is_wanted: impl Fn(&Rule) -> bool) -> bool {
+    pub(crate) fn reported(&self, is_wanted: impl Fn(&Rule) -> bool) -> bool {
         self.rules.iter().any(is_wanted)
     }
 
     /// The last message to the sender of a request. Earlier ones had waited for the disk.
-    pub fn reply(&self) -> Option<&Body<SharedCommand>> {
+    pub(crate) fn reply(&self) -> Option<&Body<SharedCommand>> {
         let DecisionInput::Message(_, request) = &self.input else {
             return None;
         };
@@ -109,7 +109,7 @@ impl<'a> Transition<'a> {
     }
 
     /// The index from which the server has deleted its entries.
-    pub fn first_deleted(&self) -> Option<LogIndex> {
+    pub(crate) fn first_deleted(&self) -> Option<LogIndex> {
         self.world
             .happenings()
             .iter()

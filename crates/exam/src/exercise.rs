@@ -145,12 +145,6 @@ impl Exercise {
         paragraph(sentences, lang)
     }
 
-    /// The follower's log after the request, among the logs that typical mistakes give. Empty without a request.
-    pub fn log_choices(&self) -> Vec<Vec<Term>> {
-        let request = self.request.as_ref();
-        request.map_or_else(Vec::new, |request| request.log_choices(&self.logs))
-    }
-
     /// Returns no mistake if the marks are right. They must be of the exercise's kind.
     pub fn check(&self, marks: &Marks, lang: Lang) -> Vec<Mistake> {
         match marks {

@@ -119,7 +119,7 @@ pub(crate) struct VoidPremise {
 }
 
 impl VoidPremise {
-    pub fn all(rules: &RuleSet) -> Vec<Self> {
+    pub(crate) fn all(rules: &RuleSet) -> Vec<Self> {
         let policy = rules.policy();
         let mut all = Vec::new();
         for of in policy.changes() {
@@ -135,7 +135,7 @@ impl VoidPremise {
         all
     }
 
-    pub fn say(self, lang: Lang) -> String {
+    pub(crate) fn say(self, lang: Lang) -> String {
         let void = say!(
             lang,
             "The argument for “{change}” no longer holds as it stands, because “{other}” changes a clause on which it rests.",

@@ -40,7 +40,7 @@ impl QuorumSizes {
     }
 
     /// `None` if the policy sets no quorum.
-    pub fn of(policy: Policy, nodes: usize) -> Option<Self> {
+    pub(crate) fn of(policy: Policy, nodes: usize) -> Option<Self> {
         let size = |quorum: u8| match quorum {
             0 => nodes / 2 + 1,
             _ => quorum.into(),

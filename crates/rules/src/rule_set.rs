@@ -128,7 +128,7 @@ impl RuleSet {
     }
 
     /// The cluster with these rules. Like the verdict, it uses Figure 2 and the additions that the changed clauses need.
-    pub fn apply_to(&self, mut config: Config) -> Config {
+    pub(crate) fn apply_to(&self, mut config: Config) -> Config {
         let additions = self.hunt().additions;
         config.nodes = self.nodes.map_or(config.nodes, NodeSet::first);
         config.raft.policy = self.policy;

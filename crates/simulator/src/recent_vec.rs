@@ -99,18 +99,18 @@ impl<T> RecentVec<T> {
     /// Returns `true` once every `most` elements: the caller should then find out which elements it
     /// still needs, and call [`RecentVec::forget_before`]. From `most` to twice as many elements
     /// remain.
-    pub fn is_due(&self, most: usize) -> bool {
+    pub(crate) fn is_due(&self, most: usize) -> bool {
         self.own.len() >= most && self.len().is_multiple_of(most)
     }
 }
 
 impl<T: Clone> RecentVec<T> {
-    pub fn push(&mut self, element: T) {
+    pub(crate) fn push(&mut self, element: T) {
         self.own.push(element);
     }
 
     /// Returns `None` if the element is forgotten.
-    pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+    pub(crate) fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         match index.checked_sub(self.first) {
             Some(index) => self.own.get_mut(index),
             None if self.spared.contains_key(&index) => {
@@ -121,7 +121,7 @@ impl<T: Clone> RecentVec<T> {
     }
 
     /// Forgets the older half, unless it has elements from the index `needed` on.
-    pub fn forget_before(&mut self, needed: usize) {
+    pub(crate) fn forget_before(&mut self, needed: usize) {
         if needed >= self.first {
             self.forget_older_half([]);
         }
@@ -159,7 +159,7 @@ impl<T: Clone> RecentVec<T> {
     }
 
     /// Forgets the elements before the index `needed`, but always keeps the last one.
-    pub fn keep_from(&mut self, needed: usize) {
+    pub(crate) fn keep_from(&mut self, needed: usize) {
         let first = needed.min(self.len().saturating_sub(1)).max(self.begin());
         let kept = first..self.len();
         *self = Self {
@@ -172,7 +172,7 @@ impl<T: Clone> RecentVec<T> {
 
     /// Remembers again the forgotten elements that `later` still has. `later` must have grown from
     /// a clone of this vector.
-    pub fn recall(&mut self, later: &Self) {
+    pub(crate) fn recall(&mut self, later: &Self) {
         if later.begin() < self.begin() && later.len() >= self.first {
             self.keep_from(0);
             self.earlier = Some(Arc::new(later.clone()));

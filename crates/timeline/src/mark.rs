@@ -36,7 +36,7 @@ pub enum MarkKind {
 }
 
 impl MarkKind {
-    pub fn all() -> impl Iterator<Item = Self> {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
         let messages = MessageKind::ALL.into_iter().map(Self::Message);
         (Self::STATES.into_iter())
             .chain([Self::Told])
@@ -111,7 +111,7 @@ impl MarkKinds {
             .collect()
     }
 
-    pub fn contains(self, kind: MarkKind) -> bool {
+    pub(crate) fn contains(self, kind: MarkKind) -> bool {
         self.0 & (1 << kind.place()) != 0
     }
 }

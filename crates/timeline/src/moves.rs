@@ -2,9 +2,9 @@
 //! journey, which the caller continues with [`Timeline::work`] until it ends.
 
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::{Run, Step};
+use flotilla_simulator::scenario::Run;
 
-use super::branch::{Branch, TakenStep};
+use super::branch::Branch;
 use super::journey::{Destination, Direction, EventFilter, Journey, JourneyProgress};
 use super::moment::Moment;
 use super::timelines::Timeline;
@@ -64,54 +64,6 @@ impl Timeline {
             }
             Direction::Forward { until } => Destination::Next(filter, until),
         });
-    }
-
-    /// Goes to just before the last act, and returns it. The act stays in the script. `None` if no
-    /// act lies before the playhead.
-    pub fn undo(&mut self) -> Option<Step> {
-        let done = self.last_act()?;
-        self.start_journey(Destination::Moment(Moment {
-            tick: done.tick - 1,
-            at: done.at,
-        }));
-        Some(self.branch().script.steps[done.step].clone())
-    }
-
-    /// Goes to just after the next act, and returns it. `None` if no act lies after the playhead.
-    pub fn redo(&mut self) -> Option<Step> {
-        let index = self.next_act()?;
-        let step = self.branch().script.steps[index].clone();
-        self.start_journey(Destination::Step(index, step.at));
-        Some(step)
-    }
-
-    /// The act that [`Timeline::undo`] would return.
-    pub fn undoable(&self) -> Option<&Step> {
-        let done = self.last_act()?;
-        self.branch().script.steps.get(done.step)
-    }
-
-    /// The act that [`Timeline::redo`] would return.
-    pub fn redoable(&self) -> Option<&Step> {
-        self.branch().script.steps.get(self.next_act()?)
-    }
-
-    fn last_act(&self) -> Option<TakenStep> {
-        let done = self.branch().done();
-        let tick = self.run.ticks();
-        let before = &done[..done.partition_point(|done| done.tick <= tick)];
-        let steps = &self.branch().script.steps;
-        before
-            .iter()
-            .rfind(|done| steps[done.step].is_by_user())
-            .copied()
-    }
-
-    /// An index in the script. On a branch from a link, the act may not have been simulated yet.
-    fn next_act(&self) -> Option<usize> {
-        let taken = self.run.steps_taken();
-        let later = &self.branch().script.steps[taken..];
-        Some(taken + later.iter().position(Step::is_by_user)?)
     }
 
     pub(super) fn leave_journey(&mut self) {

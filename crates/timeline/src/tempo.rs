@@ -106,7 +106,7 @@ impl Tempo {
 
     /// The speed at `at`, in simulated seconds per real second. `at` is the time of `run`, or
     /// shortly after its last event.
-    pub fn speed(&mut self, run: &Run, at: Time) -> f64 {
+    pub(crate) fn speed(&mut self, run: &Run, at: Time) -> f64 {
         self.look_ahead(run, at + LOOK_AHEAD);
         while let Some(spot) = self.slow_spots.front()
             && spot.at + LOOK_AHEAD < at

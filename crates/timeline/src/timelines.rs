@@ -397,7 +397,7 @@ impl Timeline {
 
     /// The first checkpoint of the shown branch after `tick`. Pass a clone of it to
     /// [`Timeline::update_script`] before advancing it.
-    pub fn kept_after(&self, tick: u64) -> Option<&Run> {
+    pub(crate) fn kept_after(&self, tick: u64) -> Option<&Run> {
         self.branch().checkpoints.after(tick).map(|kept| &**kept)
     }
 

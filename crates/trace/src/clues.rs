@@ -74,7 +74,7 @@ catalogue! {
 
 impl ClueText {
     /// The rules that the step may break, the likeliest first.
-    pub const fn rules(&self) -> &'static [PaperRule] {
+    pub(crate) const fn rules(&self) -> &'static [PaperRule] {
         use PaperRule::*;
         match self {
             Self::ForgotTerm(..) => &[PersistTerm],
@@ -249,7 +249,7 @@ impl Clue {
     }
 
     /// Its kind in the report of `flotilla trace`, if it belongs to a violation.
-    pub const fn label(&self) -> &'static str {
+    pub(crate) const fn label(&self) -> &'static str {
         if self.text.is_mistake() {
             "cause"
         } else {
@@ -267,7 +267,7 @@ impl Clue {
     }
 
     /// What the server did, with the program's own indices. Then how often, and what to do about it.
-    pub fn sentences(&self, trace: &Trace, lang: Lang) -> Vec<String> {
+    pub(crate) fn sentences(&self, trace: &Trace, lang: Lang) -> Vec<String> {
         let fact = trace.with_own_indices(|own| {
             let mut text = self.text.clone();
             if let Some(index) = text.index_mut() {

@@ -56,12 +56,12 @@ pub struct Difference {
 }
 
 impl Difference {
-    pub fn say(&self, trace: &Trace, lang: Lang) -> String {
+    pub(crate) fn say(&self, trace: &Trace, lang: Lang) -> String {
         paragraph(self.sentences(trace, lang), lang)
     }
 
     /// The first sentence names the servers and the index, and the others describe the two entries.
-    pub fn sentences(&self, trace: &Trace, lang: Lang) -> Vec<String> {
+    pub(crate) fn sentences(&self, trace: &Trace, lang: Lang) -> Vec<String> {
         let [one, other] = self.copies.each_ref().map(|copy| copy.node);
         let index = trace.with_own_indices(|own| own(self.index).to_string());
         let texts = CopyTexts::new(lang);

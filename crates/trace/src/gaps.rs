@@ -36,7 +36,7 @@ pub struct Gap {
 
 impl Gap {
     /// The properties that cannot be judged because of this gap.
-    pub fn properties(&self) -> impl Iterator<Item = Property> {
+    pub(crate) fn properties(&self) -> impl Iterator<Item = Property> {
         let is_lost = |property: &Property| {
             property.is_covered(Coverage::ALL) && !property.is_covered(self.leaves)
         };

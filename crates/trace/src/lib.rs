@@ -297,7 +297,7 @@ impl Trace {
     }
 
     /// The data that the trace lacks for the checks that were skipped.
-    pub fn gaps(&self) -> &[Gap] {
+    pub(crate) fn gaps(&self) -> &[Gap] {
         &self.gaps
     }
 }

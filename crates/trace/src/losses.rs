@@ -2,7 +2,7 @@
 //! could have explained.
 
 use flotilla_raft::NodeSet;
-use flotilla_text::i18n::{Lang, catalogue, paragraph};
+use flotilla_text::i18n::{Lang, catalogue};
 
 use super::SourceLine;
 use super::event::TraceEvent;
@@ -58,12 +58,8 @@ impl LostLines {
         newest_first.fold(None, |later, lost| lost.and(later))
     }
 
-    pub fn say(&self, lang: Lang) -> String {
-        paragraph(self.sentences(lang), lang)
-    }
-
     /// The reason with the number, and then the remedy.
-    pub fn sentences(&self, lang: Lang) -> Vec<String> {
+    pub(crate) fn sentences(&self, lang: Lang) -> Vec<String> {
         let texts = LossTexts::new(lang);
         if self.is_dropped {
             vec![texts.dropped(self.count), texts.export_all().to_owned()]

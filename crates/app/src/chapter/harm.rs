@@ -68,7 +68,7 @@ pub struct ServerStore {
 
 impl FigureHarm {
     /// The worst harm of a kind that Raft's side does not show at the same moment.
-    pub fn of(figure: &FigureScript) -> Option<Self> {
+    pub(crate) fn of(figure: &FigureScript) -> Option<Self> {
         let end = figure.captions(RuleSwitch::Without).last()?.at;
         let right = figure.runs.run_at(RuleSwitch::With, end, end);
         let wrong = figure.runs.run_at(RuleSwitch::Without, end, end);

@@ -41,18 +41,18 @@ pub(super) struct LaneRecorder {
 }
 
 impl LaneRecorder {
-    pub fn new(shown: &Run) -> Self {
+    pub(crate) fn new(shown: &Run) -> Self {
         Self {
             run: Run::new(shown.script().clone(), shown.world().seed()),
             lanes: ServerLanes::default(),
         }
     }
 
-    pub fn leads_to(&self, shown: &Run) -> bool {
+    pub(crate) fn leads_to(&self, shown: &Run) -> bool {
         Arc::ptr_eq(self.run.script(), shown.script()) && self.run.ticks() <= shown.ticks()
     }
 
-    pub fn catch_up(&mut self, shown: &Run) -> &ServerLanes {
+    pub(crate) fn catch_up(&mut self, shown: &Run) -> &ServerLanes {
         let now = shown.world().now();
         while self.run.ticks() < shown.ticks() && self.run.advance(now) != Advance::Idle {
             self.lanes.observe(&self.run);

@@ -52,7 +52,7 @@ pub(super) struct Room {
 }
 
 impl Room {
-    pub fn around(track: Track, width: f64) -> Self {
+    pub(crate) fn around(track: Track, width: f64) -> Self {
         Self {
             track,
             left: width / 2.0,
@@ -60,7 +60,7 @@ impl Room {
         }
     }
 
-    pub const fn after(track: Track, width: f64) -> Self {
+    pub(crate) const fn after(track: Track, width: f64) -> Self {
         Self {
             track,
             left: 0.0,
@@ -207,7 +207,7 @@ impl EventAxis {
     }
 
     /// The last event at or before `x`, or else the start.
-    pub fn key_before(&self, x: f64) -> AxisKey {
+    pub(crate) fn key_before(&self, x: f64) -> AxisKey {
         let next = self.stops.partition_point(|stop| stop.1 <= x);
         self.stops[next.saturating_sub(1)].0
     }

@@ -24,7 +24,7 @@ pub struct Lettering {
 }
 
 impl Lettering {
-    pub fn new(text: impl Into<String>, emphasis: Emphasis) -> Self {
+    pub(crate) fn new(text: impl Into<String>, emphasis: Emphasis) -> Self {
         let text = text.into();
         Self {
             width: text.chars().map(letter_width).sum(),

@@ -15,7 +15,7 @@ pub(super) struct LinkMemory {
 
 impl LinkMemory {
     /// Notes a request. Returns `true` if it differs from the last one by more than its commit index.
-    pub fn note_request(&mut self, head: &MessageHead) -> bool {
+    pub(crate) fn note_request(&mut self, head: &MessageHead) -> bool {
         let mut says = head.says;
         if let MessageSummary::AppendEntries { commit, .. } = &mut says {
             *commit = LogIndex::ZERO;
@@ -23,19 +23,19 @@ impl LinkMemory {
         self.last_request.replace((head.term, says)) != Some((head.term, says))
     }
 
-    pub fn losses_like(&self, head: &MessageHead) -> u32 {
+    pub(crate) fn losses_like(&self, head: &MessageHead) -> u32 {
         match self.losses {
             Some((likeness, count)) if likeness == (head.kind(), head.term) => count,
             _ => 0,
         }
     }
 
-    pub fn note_loss(&mut self, head: &MessageHead) {
+    pub(crate) fn note_loss(&mut self, head: &MessageHead) {
         self.losses = Some(((head.kind(), head.term), self.losses_like(head) + 1));
     }
 
     /// Returns the number of losses in a row that the arrival ends.
-    pub fn note_arrival(&mut self) -> u32 {
+    pub(crate) fn note_arrival(&mut self) -> u32 {
         self.losses.take().map_or(0, |(_, count)| count)
     }
 }

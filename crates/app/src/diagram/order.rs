@@ -91,7 +91,7 @@ impl HistoryEvidence {
         }
     }
 
-    pub fn precedences(&self) -> &[Precedence] {
+    pub(crate) fn precedences(&self) -> &[Precedence] {
         match self {
             Self::Disproved(disproof) => disproof.precedences(),
             Self::None | Self::Order(_) | Self::MissedWrite { .. } | Self::Misfit(_) => &[],

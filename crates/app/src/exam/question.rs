@@ -16,7 +16,7 @@ pub struct AnsweredLogs {
 }
 
 impl AnsweredLogs {
-    pub fn new(logs: Logs) -> Rc<Self> {
+    pub(crate) fn new(logs: Logs) -> Rc<Self> {
         Rc::new(Self {
             answers: Answers::of(&logs),
             can_run: proof::can_run(&logs),

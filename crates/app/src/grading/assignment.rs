@@ -111,7 +111,7 @@ impl HomeworkTask {
 
 impl Assignment {
     /// The assignment of a run, without the student's steps. `None` if it has no homework.
-    pub fn of(run: &Scenario) -> Option<Rc<Self>> {
+    pub(crate) fn of(run: &Scenario) -> Option<Rc<Self>> {
         let lesson = run.lesson.clone().filter(|lesson| lesson.has_homework())?;
         let mut scenario = run.clone();
         scenario.steps.retain(|step| !step.is_by_user());

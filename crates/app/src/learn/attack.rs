@@ -74,7 +74,7 @@ impl LessonState {
     }
 
     /// The violation to which the shown attack leads.
-    pub fn harm(&self) -> Option<&Violation> {
+    pub(crate) fn harm(&self) -> Option<&Violation> {
         match &*self.step.shown.as_ref()?.outcome {
             AttackOutcome::Fails(_, harm) => harm.as_ref(),
             AttackOutcome::Holds(_) => None,

@@ -38,12 +38,6 @@ pub enum ChallengeResult {
     Solved(usize),
 }
 
-impl ChallengeResult {
-    pub const fn is_done(self) -> bool {
-        matches!(self, Self::Done | Self::Solved(_))
-    }
-}
-
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CardStatus {
     /// Right at the first try.
@@ -143,7 +137,7 @@ impl ReaderProgress {
     }
 
     /// `true` if the reader has answered the question, or had finished its set before it was added.
-    pub fn has_settled(&self, question: &ServerQuestion) -> bool {
+    pub(crate) fn has_settled(&self, question: &ServerQuestion) -> bool {
         self.of(question.key()).is_some() || self.excused.contains(question.key().as_str())
     }
 

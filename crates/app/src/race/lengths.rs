@@ -19,7 +19,7 @@ pub struct TimerLengths {
 
 impl TimerLengths {
     /// `None` if the server has no running election timeout.
-    pub fn of(node: NodeId, world: &World) -> Option<Self> {
+    pub(crate) fn of(node: NodeId, world: &World) -> Option<Self> {
         let timer = world.running_timeout(node).ok()?;
         let server = world.server(node)?;
         let has_run = timer.has_run(server, world.now());
@@ -60,7 +60,7 @@ impl TimerLengths {
     }
 
     /// The length whose end is nearest to the true time `end`.
-    pub fn ending_at(&self, end: Time) -> Span {
+    pub(crate) fn ending_at(&self, end: Time) -> Span {
         let rest = end.since(self.now).0 as f64 * self.rate.as_f64();
         let steps = ((self.has_run.0 as f64 + rest) / self.step.0 as f64).round();
         (self.step * steps as u64).clamp(self.min, self.max)

@@ -27,7 +27,7 @@ pub struct RaceStrip {
 
 impl RaceStrip {
     /// `None` if the server has no running election timeout.
-    pub fn new(start: Run, node: NodeId) -> Option<Self> {
+    pub(crate) fn new(start: Run, node: NodeId) -> Option<Self> {
         Some(Self {
             lengths: TimerLengths::of(node, start.world())?,
             start,
@@ -38,16 +38,16 @@ impl RaceStrip {
         })
     }
 
-    pub const fn node(&self) -> NodeId {
+    pub(crate) const fn node(&self) -> NodeId {
         self.node
     }
 
-    pub const fn lengths(&self) -> TimerLengths {
+    pub(crate) const fn lengths(&self) -> TimerLengths {
         self.lengths
     }
 
     /// The result if the timeout had this length. `None` if that step is impossible.
-    pub fn result_with(&self, lasts: Span) -> Option<RaceResult> {
+    pub(crate) fn result_with(&self, lasts: Span) -> Option<RaceResult> {
         Some(RaceResult::of(&self.run_with(lasts)?))
     }
 
@@ -59,13 +59,13 @@ impl RaceStrip {
     }
 
     /// `None` until every length has its outcome.
-    pub fn segments(&self) -> Option<&[StripSegment]> {
+    pub(crate) fn segments(&self) -> Option<&[StripSegment]> {
         let last = self.segments.last()?;
         (last.last >= self.lengths.max).then_some(&self.segments)
     }
 
     /// Finds the outcome of the next length.
-    pub fn grow(&mut self) {
+    pub(crate) fn grow(&mut self) {
         let TimerLengths { min, max, step, .. } = self.lengths;
         let first = self.segments.last().map_or(min, |done| done.last + step);
 
@@ -93,7 +93,7 @@ impl RaceStrip {
     }
 
     /// Says that the server cannot win, if its log is the reason.
-    pub fn conclusion(&self) -> Option<RaceLine> {
+    pub(crate) fn conclusion(&self) -> Option<RaceLine> {
         let mut segments = self.segments()?.iter();
         let may_win = self.leads_next
             || segments.any(|segment| {
@@ -105,7 +105,7 @@ impl RaceStrip {
 
     /// The length for a pointer at the true time `end`. A band without a winner draws it in from `reach` away, if the
     /// band is too narrow to aim at.
-    pub fn length_at(&self, end: Time, reach: Span) -> Span {
+    pub(crate) fn length_at(&self, end: Time, reach: Span) -> Span {
         let lengths = self.lengths;
         let distance = |length| lengths.end_of(length).0.abs_diff(end.0);
         let wanted = lengths.ending_at(end);

@@ -56,7 +56,7 @@ pub enum ChallengeMode {
 }
 
 impl CardRun {
-    pub fn new(opened: &Run, card: &Card) -> Self {
+    pub(crate) fn new(opened: &Run, card: &Card) -> Self {
         let task = &card.task;
         Self {
             script: opened.script().clone(),

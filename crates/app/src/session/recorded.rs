@@ -93,12 +93,12 @@ impl RecordedRun {
     }
 
     /// `true` if only the chosen findings may differ.
-    pub fn is_same_run(&self, other: &Self) -> bool {
+    pub(crate) fn is_same_run(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.log, &other.log) && self.place == other.place
     }
 
     /// The event of the chosen finding, or the last one if the run has no findings.
-    pub fn chosen_event(&self) -> u64 {
+    pub(crate) fn chosen_event(&self) -> u64 {
         let chosen = self.checked().findings.get(self.chosen);
         let last = self.trace().recording().events.len() as u64;
         chosen.map_or(last, |finding| finding.event)

@@ -33,7 +33,7 @@ pub enum RunChange {
 
 impl RunChange {
     /// Gives a setting the value of a fresh lab.
-    pub fn to_usual(setting: &Setting) -> Self {
+    pub(crate) fn to_usual(setting: &Setting) -> Self {
         let usual = Config::fresh().raft;
         match setting.key {
             "pre_vote" => Self::PreVote(usual.pre_vote),
@@ -141,7 +141,7 @@ impl RunChange {
     }
 
     /// The change's name in an address.
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         let switch = |name, is_on| format!("{name}-{}", if is_on { "on" } else { "off" });
         match self {
             Self::PreVote(is_on) => switch("pre-vote", is_on),

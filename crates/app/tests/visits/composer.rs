@@ -247,8 +247,10 @@ fn mistake_names_its_item_and_line() {
         title: "A".into(),
         items: Vec::new(),
     };
-    draft.add(&DraftItem::template());
-    draft.add(&DraftItem::template());
+    let example = include_str!("../../../../examples/homework.toml").replace('\r', "");
+    let task = DraftItem::new(&example[example.find("[[lesson.card]]\n").unwrap()..]);
+    draft.add(&task);
+    draft.add(&task);
     assert!(draft.finish(Lang::English).is_ok());
     for (from, to, line, message) in [
         ("points = 2", "points = -2", 3, "expected points"),

@@ -37,7 +37,7 @@ pub struct Measured<'a> {
 }
 
 impl Measurement {
-    pub fn new(
+    pub(crate) fn new(
         file: String,
         vary: SettingValues,
         scenario: &Scenario,
@@ -64,7 +64,7 @@ impl Measurement {
     ///
     /// # Errors
     /// The object is something else, or has a quantity that this version does not know.
-    pub fn read(object: &str) -> Result<Self, String> {
+    pub(crate) fn read(object: &str) -> Result<Self, String> {
         #[derive(Deserialize)]
         struct SavedQuantities {
             quantities: Vec<SavedQuantity>,
@@ -95,14 +95,14 @@ impl Measurement {
     }
 
     /// Compares the scenario, its settings and the quantities. Only then can results be joined.
-    pub fn is_like(&self, other: &Self) -> bool {
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
         self.is_of_file(other)
             && self.scenario == other.scenario
             && self.quantities == other.quantities
     }
 
     /// Compares the name of the file and the settings. The folder may differ between machines.
-    pub fn is_of_file(&self, other: &Self) -> bool {
+    pub(crate) fn is_of_file(&self, other: &Self) -> bool {
         let name = |part: &Self| Path::new(&part.file).file_name().map(ToOwned::to_owned);
         name(self) == name(other) && self.vary == other.vary
     }
@@ -111,7 +111,7 @@ impl Measurement {
     ///
     /// # Errors
     /// A seed that both parts have.
-    pub fn join(&mut self, other: &Self) -> Result<(), u64> {
+    pub(crate) fn join(&mut self, other: &Self) -> Result<(), u64> {
         let mut all = [self.seeds.as_slice(), &other.seeds].concat();
         all.sort_unstable();
         self.seeds.clear();
@@ -130,7 +130,7 @@ impl Measurement {
     }
 
     /// The ranges of seeds that were asked for and not run, both ends included.
-    pub fn missing(&self) -> Vec<(u64, u64)> {
+    pub(crate) fn missing(&self) -> Vec<(u64, u64)> {
         let (first, last) = self.asked;
         let after = |last: u64| last.saturating_add(1);
         let ends = self.seeds.iter().map(|&(_, last)| after(last));
@@ -143,11 +143,11 @@ impl Measurement {
     }
 
     /// Tells if both fit in one table.
-    pub fn is_beside(&self, other: &Self) -> bool {
+    pub(crate) fn is_beside(&self, other: &Self) -> bool {
         self.file == other.file && self.quantities == other.quantities
     }
 
-    pub fn measured(&self) -> impl Iterator<Item = Measured<'_>> {
+    pub(crate) fn measured(&self) -> impl Iterator<Item = Measured<'_>> {
         let quantities = self.quantities.iter().zip(&self.experiment.measured);
         quantities.map(|((name, unit, meaning), values)| Measured {
             name,
@@ -158,14 +158,14 @@ impl Measurement {
     }
 
     /// The settings of `--vary` as one text.
-    pub fn settings(&self) -> String {
+    pub(crate) fn settings(&self) -> String {
         let settings = self.vary.iter();
         let settings = settings.map(|(key, value)| format!("{key}={value}"));
         settings.collect::<Vec<_>>().join(" ")
     }
 
     /// A link to the run with this seed; empty if the scenario is too large for one.
-    pub fn link(&self, site: &str, seed: u64) -> String {
+    pub(crate) fn link(&self, site: &str, seed: u64) -> String {
         let Ok(scenario) = parse(&self.scenario) else {
             return String::new();
         };

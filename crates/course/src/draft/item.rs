@@ -15,7 +15,6 @@ use crate::students_copy::HELP;
 use crate::{check, open, reseed};
 
 const HEADER: &str = "[[lesson.card]]\n";
-const EXAMPLE: &str = include_str!("../../../../examples/homework.toml");
 
 #[derive(Clone, Debug)]
 pub struct DraftItem {
@@ -95,12 +94,6 @@ impl DraftItem {
     /// The item with the keys of one `[[lesson.card]]`.
     pub fn of_table(card: &RawTable) -> Self {
         Self::new(&format!("{HEADER}{}", card.write("lesson.card.")))
-    }
-
-    /// A task that works, with comments that say how to change it.
-    pub fn template() -> Self {
-        let example = EXAMPLE.replace('\r', "");
-        Self::new(&example[example.find(HEADER).unwrap_or_default()..])
     }
 
     /// A task that begins at the present moment of a run. Its goal is the first listed one that needs the student.

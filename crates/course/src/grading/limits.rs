@@ -25,7 +25,7 @@ pub enum GradingLimit {
 }
 
 impl GradingLimit {
-    pub const fn most(self) -> usize {
+    pub(crate) const fn most(self) -> usize {
         match self {
             Self::Files => 20_000,
             Self::Unpacked => 512 << 20,

@@ -24,12 +24,12 @@ pub struct AnswerMark {
 impl AnswerMark {
     pub const MAX_COMMENT_CHARS: usize = 1_000;
 
-    pub fn has_points(&self) -> bool {
+    pub(crate) fn has_points(&self) -> bool {
         !self.points.trim().is_empty()
     }
 
     /// `None` unless the points are a number from 0 to `value`.
-    pub fn points_up_to(&self, value: Points) -> Option<Points> {
+    pub(crate) fn points_up_to(&self, value: Points) -> Option<Points> {
         Points::of_typed_up_to(&self.points, value)
     }
 }

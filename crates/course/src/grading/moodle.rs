@@ -128,7 +128,7 @@ impl Worksheet {
     }
 
     /// The reason why Moodle would refuse grades with these points for the tasks.
-    pub fn objection(self, points: &[Points], lang: Lang) -> Option<String> {
+    pub(crate) fn objection(self, points: &[Points], lang: Lang) -> Option<String> {
         let total: Points = points.iter().copied().sum();
         (total > self.maximum).then(|| {
             say!(

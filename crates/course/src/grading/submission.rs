@@ -407,7 +407,7 @@ impl GradedSubmission {
 
     /// The sum of the points of the tasks that were met. A submission without a grade gets no points, not 0: the lecturer
     /// decides about a damaged link, and about work in doubt.
-    pub fn earned(&self, points: &[Points]) -> Option<Points> {
+    pub(crate) fn earned(&self, points: &[Points]) -> Option<Points> {
         let tasks = self.graded.iter().zip(points);
         let met = tasks
             .filter(|(task, _)| task.is_met())

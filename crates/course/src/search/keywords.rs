@@ -19,33 +19,10 @@ impl Query {
         Some(Self(fold(text))).filter(|query| !query.0.is_empty())
     }
 
-    /// `true` if each word begins a word of the text. Chinese words may stand anywhere in it.
-    pub fn is_in(&self, text: &str) -> bool {
-        let text = fold(text);
-        self.0.split(' ').all(|word| {
-            if word.starts_with(is_wide) {
-                has_chinese_words(&text, word)
-            } else {
-                text.split(' ').any(|other| other.starts_with(word))
-            }
-        })
-    }
-
     /// `true` if the text has just these words. Spaces do not count, so "commit index" is `commitIndex`.
-    pub fn is(&self, text: &str) -> bool {
+    pub(crate) fn is(&self, text: &str) -> bool {
         fold(text).replace(' ', "") == self.0.replace(' ', "")
     }
-}
-
-/// Nothing shows where the `words` end. So each of their letters must stand in the text with one of its neighbours.
-fn has_chinese_words(text: &str, words: &str) -> bool {
-    let letters = Vec::from_iter(words.chars());
-    let has_pair = |first: usize| {
-        let pair = letters.get(first..first + 2);
-        pair.is_some_and(|pair| text.contains(&String::from_iter(pair)))
-    };
-    text.contains(words)
-        || (0..letters.len()).all(|at| has_pair(at) || has_pair(at.saturating_sub(1)))
 }
 
 /// The text without case, accents and punctuation, and with spaces around Chinese.

@@ -265,7 +265,9 @@ fn later_steps_survive_reader_actions() {
     );
     assert_keeps_the_step(&timeline);
     // Another branch has the step, too.
-    timeline.undo().expect("something was done");
+    let branch = timeline.branch();
+    let last_act = branch.last_act().expect("something was done");
+    timeline.seek_moment(branch.moment_before(last_act).expect("it has happened"));
     while let JourneyProgress::UnderWay(_) = timeline.work(usize::MAX, &mut |_| {}) {}
     crash(&mut timeline, 3);
     assert_eq!(timeline.branches().len(), 2);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use flotilla_course::{COURSE, Query, reseed};
+use flotilla_course::{COURSE, reseed};
 use flotilla_raft::Time;
 use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::lesson::Phrase;
@@ -73,21 +73,6 @@ fn lecturers_lesson_has_only_its_own_languages() {
                 .map(|phrase| phrase.get(lang)),
         );
         assert_eq!(said, ["Hola", "Yes."]);
-    }
-}
-
-#[test]
-fn search_needs_no_spaces() {
-    let finds = |query| {
-        Query::new(query)
-            .expect("a word")
-            .is_in("候选人发送RequestVote，开始领导者的选举。")
-    };
-    for query in ["选举", "领导者选举", "requestvote选举", "选"] {
-        assert!(finds(query), "{query}");
-    }
-    for query in ["日志", "选举日志", "举选", "vote"] {
-        assert!(!finds(query), "{query}");
     }
 }
 

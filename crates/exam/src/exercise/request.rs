@@ -135,28 +135,6 @@ impl Request {
         )
     }
 
-    pub(super) fn log_choices(&self, logs: &Logs) -> Vec<Vec<Term>> {
-        let follower_log = logs.log(self.follower);
-        let sent = &self.entries[..];
-        let previous = self.prev_log_index.0 as usize;
-        let kept = &follower_log[..previous.min(follower_log.len())];
-        let tail = follower_log
-            .get(previous + sent.len()..)
-            .unwrap_or_default();
-        let mut choices = vec![
-            self.deliver(logs).log,
-            follower_log.to_vec(),
-            [kept, sent].concat(),
-            [kept, sent, tail].concat(),
-            [follower_log, sent].concat(),
-            kept.to_vec(),
-            logs.log(self.leader).to_vec(),
-        ];
-        choices.sort();
-        choices.dedup();
-        choices
-    }
-
     pub(super) fn check(
         &self,
         logs: &Logs,

@@ -71,7 +71,7 @@ pub(super) struct SplitClauses {
 }
 
 impl SplitClauses {
-    pub fn lists(&self, row: &TypedRow) -> bool {
+    pub(crate) fn lists(&self, row: &TypedRow) -> bool {
         self.names.iter().any(|name| name == row.name())
     }
 }

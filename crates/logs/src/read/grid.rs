@@ -114,7 +114,7 @@ impl Grid {
     }
 
     /// Returns the table if the first line has words above columns of numbers.
-    pub fn with_heading(lines: &[PlainLine]) -> Result<Option<Self>, ReadingError> {
+    pub(crate) fn with_heading(lines: &[PlainLine]) -> Result<Option<Self>, ReadingError> {
         let PlainLine { number: line, text } = &lines[0];
         let mut separators = ["|", ",", ";", "  "].into_iter();
         let separator = separators
@@ -140,7 +140,7 @@ impl Grid {
     }
 
     /// The first lines, as far as they have cells.
-    pub fn without_heading(lines: &[PlainLine]) -> Self {
+    pub(crate) fn without_heading(lines: &[PlainLine]) -> Self {
         Self::new(Cells::new(), lines[0].number, rows(lines, "|"))
     }
 
@@ -161,31 +161,31 @@ impl Grid {
             && (!is_name || (are_words && (are_names || has_own_family)))
     }
 
-    pub fn column(&self, at: usize) -> impl Iterator<Item = &String> + Clone {
+    pub(crate) fn column(&self, at: usize) -> impl Iterator<Item = &String> + Clone {
         self.body.iter().map(move |row| &row.1[at])
     }
 
     /// The columns after the first in which some cell has at least this many entries.
-    pub fn columns_with(&self, entries: usize) -> Vec<usize> {
+    pub(crate) fn columns_with(&self, entries: usize) -> Vec<usize> {
         let fits = |cell: &String| is_numeric(cell) && count(cell) >= entries;
         let columns = 1..self.heading.len();
         columns.filter(|&at| self.column(at).any(fits)).collect()
     }
 
     /// The columns after the first that have such a heading.
-    pub fn columns_under(&self, test: &dyn Fn(&str) -> bool) -> Vec<usize> {
+    pub(crate) fn columns_under(&self, test: &dyn Fn(&str) -> bool) -> Vec<usize> {
         let columns = 1..self.heading.len();
         columns.filter(|&at| test(&self.heading[at])).collect()
     }
 
-    pub fn move_to_front(&mut self, column: usize) {
+    pub(crate) fn move_to_front(&mut self, column: usize) {
         self.heading[..=column].rotate_right(1);
         for (_, cells) in &mut self.body {
             cells[..=column].rotate_right(1);
         }
     }
 
-    pub fn with_first_column(&self, heading: &str, cell: &dyn Fn(usize) -> String) -> Self {
+    pub(crate) fn with_first_column(&self, heading: &str, cell: &dyn Fn(usize) -> String) -> Self {
         let mut grid = self.clone();
         grid.heading.insert(0, heading.to_owned());
         for (place, row) in grid.body.iter_mut().enumerate() {
@@ -201,7 +201,7 @@ impl Grid {
             .collect()
     }
 
-    pub fn swapped(&self) -> Self {
+    pub(crate) fn swapped(&self) -> Self {
         let rows = (1..self.heading.len()).map(|at| self.column_with_heading(at));
         let filled = rows.filter(|row| row.iter().any(|cell| !cell.is_empty()));
         Self::new(
@@ -212,7 +212,7 @@ impl Grid {
     }
 
     /// Makes a line of each row.
-    pub fn lines(&self, text: &dyn Fn(&Cells) -> String) -> Vec<PlainLine> {
+    pub(crate) fn lines(&self, text: &dyn Fn(&Cells) -> String) -> Vec<PlainLine> {
         let line = |(number, cells): &(usize, Cells)| PlainLine {
             number: *number,
             text: text(cells),

@@ -16,12 +16,12 @@ pub(super) struct Family {
 
 impl Family {
     /// `true` for the labels 1, 2, 3.
-    pub const fn is_number(&self) -> bool {
+    pub(crate) const fn is_number(&self) -> bool {
         self.stem.is_empty() && !self.has_letters
     }
 
     /// `true` for `S1` and `Node A`.
-    pub fn names_servers(&self) -> bool {
+    pub(crate) fn names_servers(&self) -> bool {
         self.stem == "s" || words::is_server(&self.stem)
     }
 }

@@ -32,7 +32,7 @@ pub(super) struct RivalServers<'a> {
 
 impl RivalServers<'_> {
     /// `true` if the clauses add no longer log, and either add a remark or lose entries. `logs` are those with the clauses.
-    pub fn clauses_are_remarks(&self, logs: Option<&Logs>) -> bool {
+    pub(crate) fn clauses_are_remarks(&self, logs: Option<&Logs>) -> bool {
         let plain = &self.without_clauses;
         // An empty log says as much as a single entry.
         let size: usize = plain.iter().map(|row| row.entries.len().max(1)).sum();
@@ -57,7 +57,7 @@ impl RivalServers<'_> {
     }
 
     /// Names each added server that continues no series, if the text reads without it or its value looks unlike its line.
-    pub fn doubts(&self) -> Vec<ReadingNote> {
+    pub(crate) fn doubts(&self) -> Vec<ReadingNote> {
         let has_rival =
             !self.without_clauses.is_empty() && self.added().all(|(_, value)| value.is_some());
         let is_doubtful =

@@ -24,12 +24,12 @@ pub(super) struct TextToken<'a> {
 }
 
 impl<'a> TextToken<'a> {
-    pub const fn start(&self) -> usize {
+    pub(crate) const fn start(&self) -> usize {
         self.end - self.text.len()
     }
 
     /// The text between the brackets of a group.
-    pub fn inside(&self) -> Option<&'a str> {
+    pub(crate) fn inside(&self) -> Option<&'a str> {
         let len = group_len(self.text)?;
         Some(self.text[1..len - 1].trim())
     }
@@ -154,7 +154,7 @@ pub(super) struct TypedEntry {
 }
 
 impl TypedEntry {
-    pub fn of(term: u64) -> Self {
+    pub(crate) fn of(term: u64) -> Self {
         Self {
             numbers: vec![term],
             command: String::new(),
@@ -171,12 +171,12 @@ impl TypedEntry {
     }
 
     /// `true` if the text says that the first number is the term.
-    pub fn states_term(&self) -> bool {
+    pub(crate) fn states_term(&self) -> bool {
         self.is_indexed || self.shape == Shape::Named
     }
 
     /// The word before it, unless punctuation parts them.
-    pub fn word_before(&self) -> Option<&str> {
+    pub(crate) fn word_before(&self) -> Option<&str> {
         let last = self.before.trim_end().rsplit([' ', '|', ',']).next();
         last.filter(|word| is_word(word))
     }
@@ -203,7 +203,7 @@ pub(super) enum Piece {
 
 impl Piece {
     /// `true` for a list that is empty or has entries.
-    pub fn is_log(&self) -> bool {
+    pub(crate) fn is_log(&self) -> bool {
         let is_cell = |piece: &Self| matches!(piece, Self::Entry(_) | Self::Nothing);
         matches!(self, Self::List(inside) if inside.is_empty() || inside.iter().any(is_cell))
     }

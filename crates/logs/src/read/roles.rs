@@ -35,7 +35,7 @@ pub(super) struct Survey<'a> {
 }
 
 impl<'a> Survey<'a> {
-    pub fn of(rows: &'a [TypedRow]) -> Self {
+    pub(crate) fn of(rows: &'a [TypedRow]) -> Self {
         let logs = || rows.iter().filter(|row| row.is_only_log());
         let is_in = |row: &TypedRow, family: &Family| row.family().as_ref() == Some(family);
         let size = |family: &Family| rows.iter().filter(|row| is_in(row, family)).count();
@@ -55,7 +55,7 @@ impl<'a> Survey<'a> {
         }
     }
 
-    pub fn role(&self, row: &TypedRow) -> LabelRole {
+    pub(crate) fn role(&self, row: &TypedRow) -> LabelRole {
         let family = row.family();
         let names_server = words::has_role(row.name())
             || row.leads_followers(self.family.as_ref())
@@ -129,7 +129,7 @@ impl<'a> Survey<'a> {
         adds_up || words::is_total(row.name())
     }
 
-    pub fn others(&self, row: &TypedRow) -> impl Iterator<Item = &'a TypedRow> {
+    pub(crate) fn others(&self, row: &TypedRow) -> impl Iterator<Item = &'a TypedRow> {
         self.rows.iter().filter(move |&other| !ptr::eq(other, row))
     }
 

@@ -46,14 +46,14 @@ struct EntryRun {
 }
 
 impl TypedRow {
-    pub fn named(label: String) -> Self {
+    pub(crate) fn named(label: String) -> Self {
         Self {
             label: Some(label),
             ..Self::default()
         }
     }
 
-    pub fn read(text: &str, line: usize, style: &RowStyle) -> Self {
+    pub(crate) fn read(text: &str, line: usize, style: &RowStyle) -> Self {
         let row = Self::read_whole(text, line, style);
         let is_clear = row.has_brackets && row.with_strays.is_none() && !row.is_sentence();
         match slice_after_words(text) {
@@ -260,47 +260,47 @@ impl TypedRow {
         }
     }
 
-    pub fn terms(&self) -> Vec<u64> {
+    pub(crate) fn terms(&self) -> Vec<u64> {
         self.entries.iter().map(|entry| entry.numbers[0]).collect()
     }
 
-    pub fn set_terms(&mut self, terms: impl IntoIterator<Item = u64>) {
+    pub(crate) fn set_terms(&mut self, terms: impl IntoIterator<Item = u64>) {
         self.entries = terms.into_iter().map(TypedEntry::of).collect();
     }
 
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         self.label.as_deref().unwrap_or_default()
     }
 
-    pub fn after_name(&self) -> &str {
+    pub(crate) fn after_name(&self) -> &str {
         let parts = self.text.split_once(self.name());
         parts.map_or("", |(_, rest)| rest)
     }
 
-    pub fn family(&self) -> Option<Family> {
+    pub(crate) fn family(&self) -> Option<Family> {
         family(self.label.as_deref()?)
     }
 
     /// `true` if only line breaks set the row apart.
-    pub fn is_blank(&self) -> bool {
+    pub(crate) fn is_blank(&self) -> bool {
         self.line > 0 && self.label.is_none() && is_blank(&self.text)
     }
 
-    pub fn has_log(&self) -> bool {
+    pub(crate) fn has_log(&self) -> bool {
         !self.entries.is_empty() || self.says_empty || self.last.is_some()
     }
 
-    pub fn is_only_log(&self) -> bool {
+    pub(crate) fn is_only_log(&self) -> bool {
         self.has_log() && self.words == 0
     }
 
     /// `true` if the row says nothing about a log.
-    pub fn is_void(&self) -> bool {
+    pub(crate) fn is_void(&self) -> bool {
         !self.has_log() && !self.is_down && self.problem.is_none()
     }
 
     /// The clearer the log, the more words may stand beside it.
-    pub const fn is_sentence(&self) -> bool {
+    pub(crate) const fn is_sentence(&self) -> bool {
         let max_words = match self.entries.len() {
             _ if self.has_brackets => 5,
             0 | 1 => 1,
@@ -310,40 +310,40 @@ impl TypedRow {
     }
 
     /// `true` for the task of an exam, such as `(a) Who can win? [2]`.
-    pub fn ends_with_points(&self) -> bool {
+    pub(crate) fn ends_with_points(&self) -> bool {
         let task = self.text.rsplit_once('[').map(|(task, _)| task);
         let is_sentence = task.is_some_and(|task| task.trim_end().ends_with(['?', '.']));
         let has_one_number = self.entries.len() == 1 && self.with_strays.is_none();
         is_sentence && self.words > 1 && has_one_number && self.has_brackets
     }
 
-    pub fn mentions_down(&self) -> bool {
+    pub(crate) fn mentions_down(&self) -> bool {
         words::mentions_down(&words::join_down(&self.text))
     }
 
-    pub fn has_cells(&self) -> bool {
+    pub(crate) fn has_cells(&self) -> bool {
         self.text.contains('|')
     }
 
     /// `true` for a log such as `term 1, term 2`.
-    pub fn has_named_entries(&self) -> bool {
+    pub(crate) fn has_named_entries(&self) -> bool {
         self.entries.len() > 1
             && self.with_strays.is_none()
             && self.entries[0].shape == Shape::Named
     }
 
     /// `true` for `S1`, `a` and `Leader`, but not for `Alice`.
-    pub fn is_named_like_server(&self) -> bool {
+    pub(crate) fn is_named_like_server(&self) -> bool {
         self.family().is_some() || words::has_role(self.name())
     }
 
     /// `true` for `L` beside the family of `F1` and `F2`.
-    pub fn leads_followers(&self, others: Option<&Family>) -> bool {
+    pub(crate) fn leads_followers(&self, others: Option<&Family>) -> bool {
         self.name() == words::LEADER && others.is_some_and(|family| family.stem == "f")
     }
 
     /// `true` if the entries could be indices.
-    pub fn counts_up(&self) -> bool {
+    pub(crate) fn counts_up(&self) -> bool {
         let are_plain = self
             .entries
             .iter()
@@ -352,7 +352,7 @@ impl TypedRow {
     }
 
     /// The number in a label such as `S2`, `Server 2` or `2`.
-    pub fn server_number(&self) -> Option<u64> {
+    pub(crate) fn server_number(&self) -> Option<u64> {
         let family = self.family()?;
         let is_server = family.is_number() || family.names_servers();
         let number = label_number(self.name()).filter(|_| is_server)?;
@@ -362,7 +362,7 @@ impl TypedRow {
         (!is_port).then_some(number)
     }
 
-    pub fn check_limits(&self) -> Result<(), LogsProblem> {
+    pub(crate) fn check_limits(&self) -> Result<(), LogsProblem> {
         // A log that is given by its last entry gets no run as a proof, so its term has no limit.
         let only_entry = self.last.filter(|&(_, index)| index <= 1);
         let mut terms = self
@@ -384,7 +384,7 @@ impl TypedRow {
     }
 
     /// `true` if words stand in place of the log, as in `S1: ?`.
-    pub fn has_only_words(&self) -> bool {
+    pub(crate) fn has_only_words(&self) -> bool {
         let is_after_name = !self.ignored.is_empty() && !self.text.trim_end().ends_with(':');
         !self.has_log() && !self.is_down && (self.words > 0 || is_after_name)
     }

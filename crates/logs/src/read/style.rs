@@ -16,19 +16,19 @@ pub(super) struct RowStyle {
 }
 
 impl RowStyle {
-    pub const NAMED_ENTRIES: Self = Self {
+    pub(crate) const NAMED_ENTRIES: Self = Self {
         has_named_entries: true,
         has_indexed_entries: false,
         log_words: Vec::new(),
     };
 
-    pub const INDEXED_ENTRIES: Self = Self {
+    pub(crate) const INDEXED_ENTRIES: Self = Self {
         has_named_entries: false,
         has_indexed_entries: true,
         log_words: Vec::new(),
     };
 
-    pub fn of(lines: &[PlainLine]) -> Self {
+    pub(crate) fn of(lines: &[PlainLine]) -> Self {
         let rows = Self::NAMED_ENTRIES.read(lines);
         let mut style = Self {
             has_named_entries: rows.iter().any(TypedRow::has_named_entries),
@@ -52,7 +52,7 @@ impl RowStyle {
         style
     }
 
-    pub fn read(&self, lines: &[PlainLine]) -> Vec<TypedRow> {
+    pub(crate) fn read(&self, lines: &[PlainLine]) -> Vec<TypedRow> {
         lines
             .iter()
             .map(|line| TypedRow::read(&line.text, line.number, self))

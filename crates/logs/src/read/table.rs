@@ -25,7 +25,7 @@ pub(super) struct TypedTable {
 pub(super) type Rewrite<'a> = (ChoiceLabel, &'a dyn Fn(&mut TypedTable));
 
 impl TypedTable {
-    pub const fn new(rows: Vec<TypedRow>) -> Self {
+    pub(crate) const fn new(rows: Vec<TypedRow>) -> Self {
         Self {
             first_index: 1,
             has_indices: false,
@@ -35,16 +35,16 @@ impl TypedTable {
         }
     }
 
-    pub fn has_labels(&self) -> bool {
+    pub(crate) fn has_labels(&self) -> bool {
         self.rows.iter().any(|row| row.label.is_some())
     }
 
-    pub fn is_one_line(&self) -> bool {
+    pub(crate) fn is_one_line(&self) -> bool {
         self.rows.iter().all(|row| row.line == self.rows[0].line)
     }
 
     /// Always fails, with a choice for each rewrite.
-    pub fn ask(
+    pub(crate) fn ask(
         &self,
         question: impl Into<ReadingError>,
         rewrites: &[Rewrite<'_>],
@@ -59,7 +59,7 @@ impl TypedTable {
         Err(question.into().with_choices(choices))
     }
 
-    pub fn choice(&self, label: ChoiceLabel) -> ReadingChoice {
+    pub(crate) fn choice(&self, label: ChoiceLabel) -> ReadingChoice {
         let mut table = self.clone();
         // Without its `<nil>`, a placeholder would become an entry of term 0. A row with strays keeps its typed text.
         if table.rows.iter().all(|row| row.with_strays.is_none()) {
@@ -70,21 +70,21 @@ impl TypedTable {
         ReadingChoice { label, text }
     }
 
-    pub fn change_rows(&mut self, change: &dyn Fn(&mut TypedRow)) {
+    pub(crate) fn change_rows(&mut self, change: &dyn Fn(&mut TypedRow)) {
         self.rows.iter_mut().for_each(change);
     }
 
-    pub fn entries_mut(&mut self) -> impl Iterator<Item = &mut TypedEntry> {
+    pub(crate) fn entries_mut(&mut self) -> impl Iterator<Item = &mut TypedEntry> {
         self.rows.iter_mut().flat_map(|row| &mut row.entries)
     }
 
     /// The label of a row, or else the name that it will get.
-    pub fn name_of(&self, place: usize) -> String {
+    pub(crate) fn name_of(&self, place: usize) -> String {
         let label = self.rows[place].label.clone();
         label.unwrap_or_else(|| format!("S{}", place + 1))
     }
 
-    pub fn remove_heading(&mut self, place: usize) {
+    pub(crate) fn remove_heading(&mut self, place: usize) {
         let heading = self.rows.remove(place);
         self.first_index = heading.terms()[0];
         self.has_indices = true;
@@ -95,7 +95,7 @@ impl TypedTable {
     }
 
     /// Gives each row without a label the name of its place.
-    pub fn name_rows(&mut self) {
+    pub(crate) fn name_rows(&mut self) {
         for (number, row) in (1..)
             .zip(&mut self.rows)
             .filter(|(_, row)| row.label.is_none())
@@ -106,7 +106,7 @@ impl TypedTable {
     }
 
     /// The place of each row among the servers, so that `S2` means the same in the question and in a run.
-    pub fn places(&self) -> Vec<usize> {
+    pub(crate) fn places(&self) -> Vec<usize> {
         let numbers: Option<Vec<u64>> = self.rows.iter().map(TypedRow::server_number).collect();
         match numbers {
             Some(all) => all
@@ -117,7 +117,7 @@ impl TypedTable {
         }
     }
 
-    pub fn renumber(&mut self) {
+    pub(crate) fn renumber(&mut self) {
         let places = self.places();
         for (row, place) in self.rows.iter_mut().zip(places) {
             row.label = Some(format!("S{}", place + 1));

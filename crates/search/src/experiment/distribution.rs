@@ -46,7 +46,7 @@ const fn rounded(value: u64) -> u64 {
 
 impl Distribution {
     /// Adds all values of one more run.
-    pub fn add(&mut self, values: &[u64], seed: u64) {
+    pub(crate) fn add(&mut self, values: &[u64], seed: u64) {
         for &value in values {
             self.put(rounded(value), 1, seed);
             self.put_largest(value, seed);
@@ -81,7 +81,7 @@ impl Distribution {
     }
 
     /// Adds the values of another distribution. The order of joins does not change the result.
-    pub fn join(&mut self, other: &Self) {
+    pub(crate) fn join(&mut self, other: &Self) {
         for (&value, &(count, seed)) in &other.values {
             self.put(value, count, seed);
         }

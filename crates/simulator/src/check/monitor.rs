@@ -48,7 +48,7 @@ pub struct Monitor {
 
 impl Monitor {
     /// `world` is at the start of its run.
-    pub fn new(world: &World) -> Self {
+    pub(crate) fn new(world: &World) -> Self {
         let mut findings = Findings::new(world);
         let has_changed_rules = !world.config().raft.policy.is_correct();
         let mut monitor = Self {

@@ -161,7 +161,7 @@ pub struct Violation {
 
 impl Violation {
     /// `true` if a leader lacks a committed entry that no server has declared committed.
-    pub const fn is_undeclared(&self) -> bool {
+    pub(crate) const fn is_undeclared(&self) -> bool {
         matches!(self.detail, Detail::LeaderLacksUndeclared(..))
     }
 }

@@ -64,7 +64,7 @@ impl Metric {
     }
 
     /// The position in [`Metric::all`].
-    pub const fn place(self) -> usize {
+    pub(crate) const fn place(self) -> usize {
         const FIRST: usize = MessageKind::ALL.len();
         match self {
             Self::Sent(kind) => kind as usize,

@@ -176,7 +176,7 @@ impl FigureLine {
     pub const COUNT: usize = Self::ALL.len();
 
     /// The line that a fired rule of the core belongs to.
-    pub const fn of(rule: &Rule) -> (Self, LineResult) {
+    pub(crate) const fn of(rule: &Rule) -> (Self, LineResult) {
         use LineResult::{Blocked, Fired};
         match rule {
             Rule::HigherTerm { .. } => (Self::HigherTerm, Fired),

@@ -103,7 +103,7 @@ impl Total {
 
 impl Tallies {
     /// `world` is at the start of its run.
-    pub fn of(world: &World) -> Self {
+    pub(crate) fn of(world: &World) -> Self {
         Self {
             firings: Firings::default(),
             campaign: (NodeSet::EMPTY, NodeSet::EMPTY),
@@ -118,7 +118,7 @@ impl Tallies {
     }
 
     /// Counts the world's last event.
-    pub fn observe(&mut self, world: &World) {
+    pub(crate) fn observe(&mut self, world: &World) {
         self.commits.last_latencies.clear();
         let happenings = world.happenings();
         let mut campaign = self.campaign.1;
@@ -233,7 +233,7 @@ impl Tallies {
     }
 
     /// For each entry that the last event committed, the time since the leader's append, if it is known.
-    pub fn committed_after(&self) -> &[Span] {
+    pub(crate) fn committed_after(&self) -> &[Span] {
         &self.commits.last_latencies
     }
 }

@@ -51,16 +51,6 @@ pub enum SettingGroup {
     Replication,
 }
 
-impl SettingGroup {
-    /// In the order of the form.
-    pub const ALL: [Self; 4] = [
-        Self::Elections,
-        Self::Clients,
-        Self::Storage,
-        Self::Replication,
-    ];
-}
-
 /// The TOML tables that have settings, in the order of a written file.
 pub const TABLES: [&str; 5] = ["network", "raft", "disk", "proxy", "clients"];
 
@@ -184,12 +174,4 @@ pub fn of_table(table: &str) -> impl Iterator<Item = &'static Setting> {
     ALL_SETTINGS
         .iter()
         .filter(move |setting| setting.table == table)
-}
-
-/// The settings of a group of the form with their labels, in the order of the form.
-pub fn of_group(group: SettingGroup) -> impl Iterator<Item = (&'static Setting, Text)> {
-    ALL_SETTINGS.iter().filter_map(move |setting| {
-        let (setting_group, label) = setting.form?;
-        (setting_group == group).then_some((setting, label))
-    })
 }

@@ -397,7 +397,7 @@ impl NodeChange {
 
     /// Combines two changes; this one wins.
     #[must_use]
-    pub fn over(self, earlier: Self) -> Self {
+    pub(crate) fn over(self, earlier: Self) -> Self {
         Self {
             sync: self.sync.or(earlier.sync),
             lose_unsynced: self.lose_unsynced.or(earlier.lose_unsynced),

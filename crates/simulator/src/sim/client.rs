@@ -105,7 +105,7 @@ impl Client {
 
     /// Returns the result of the client's last read; the inner `None` means that the key was
     /// absent.
-    pub const fn last_read(&self) -> Option<&Option<Arc<str>>> {
+    pub(crate) const fn last_read(&self) -> Option<&Option<Arc<str>>> {
         self.last_read.as_ref()
     }
 

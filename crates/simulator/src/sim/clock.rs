@@ -20,9 +20,9 @@ impl ClockRate {
     pub const HALF: Self = Self(PARTS / 2);
     pub const DOUBLE: Self = Self(PARTS * 2);
     /// The slowest permitted rate.
-    pub const SLOWEST: Self = Self(PARTS / 100);
+    pub(crate) const SLOWEST: Self = Self(PARTS / 100);
     /// The fastest permitted rate.
-    pub const FASTEST: Self = Self(PARTS * 100);
+    pub(crate) const FASTEST: Self = Self(PARTS * 100);
 
     /// Rounds to a millionth. Returns `None` for a rate outside 0.01 to 100.
     pub fn new(rate: f64) -> Option<Self> {

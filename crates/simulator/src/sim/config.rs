@@ -200,7 +200,7 @@ pub struct RaftConfig {
 impl RaftConfig {
     /// Applies a node's own settings.
     #[must_use]
-    pub fn changed(self, change: NodeChange) -> Self {
+    pub(crate) fn changed(self, change: NodeChange) -> Self {
         Self {
             election_timeout: change.election_timeout.unwrap_or(self.election_timeout),
             heartbeat: change.heartbeat.unwrap_or(self.heartbeat),
@@ -244,7 +244,7 @@ pub struct DiskConfig {
 impl DiskConfig {
     /// Applies a node's own settings.
     #[must_use]
-    pub fn changed(self, change: NodeChange) -> Self {
+    pub(crate) fn changed(self, change: NodeChange) -> Self {
         Self {
             sync: change.sync.unwrap_or(self.sync),
             lose_unsynced: change.lose_unsynced.unwrap_or(self.lose_unsynced),
@@ -272,10 +272,10 @@ pub enum ReadFrom {
 }
 
 impl ReadFrom {
-    pub const ALL: [Self; 2] = [Self::Leader, Self::Followers];
+    pub(crate) const ALL: [Self; 2] = [Self::Leader, Self::Followers];
 
     /// Returns the name in scenario files.
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Leader => "leader",
             Self::Followers => "followers",
@@ -304,7 +304,7 @@ pub struct ProxyConfig {
 impl ProxyConfig {
     /// Returns a proxy that uses all information from the nodes, as real ones do.
     #[must_use]
-    pub const fn attentive(self) -> Self {
+    pub(crate) const fn attentive(self) -> Self {
         Self {
             follow_hints: true,
             detect_down: true,
@@ -454,7 +454,7 @@ impl Config {
     }
 
     /// Returns the latency of a client's messages between proxy and node.
-    pub fn latency_between(&self, client: ClientId, node: NodeId) -> SpanRange {
+    pub(crate) fn latency_between(&self, client: ClientId, node: NodeId) -> SpanRange {
         let mut distances = self.distances.iter();
         let own = distances.find(|distance| (distance.client, distance.node) == (client, node));
         own.map_or(self.proxy.latency, |distance| distance.latency)

@@ -13,7 +13,7 @@ impl Default for Digest {
 }
 
 impl Digest {
-    pub fn add(&mut self, value: u64) {
+    pub(crate) fn add(&mut self, value: u64) {
         // The finaliser of SplitMix64: every input bit affects every output bit.
         let mut mixed = (self.0 ^ value).wrapping_add(0x9e37_79b9_7f4a_7c15);
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -384,7 +384,7 @@ pub enum OperationStep {
 
 impl OperationStep {
     /// Returns the node that this step concerns.
-    pub const fn node(self) -> Option<NodeId> {
+    pub(crate) const fn node(self) -> Option<NodeId> {
         match self {
             Self::Tried { node, .. }
             | Self::NodeDown(node)

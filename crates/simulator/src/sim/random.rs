@@ -23,7 +23,7 @@ impl Stream {
     }
 
     /// Draws from a range with both ends included.
-    pub fn span(&mut self, range: SpanRange) -> Span {
+    pub(crate) fn span(&mut self, range: SpanRange) -> Span {
         let low = range.low().as_micros();
         let high = range.high().as_micros();
         if low == high {
@@ -34,7 +34,7 @@ impl Stream {
     }
 
     /// Draws `true` with this probability. Probability 0 leaves the stream unchanged.
-    pub fn happens(&mut self, probability: Probability) -> bool {
+    pub(crate) fn happens(&mut self, probability: Probability) -> bool {
         probability != Probability::NEVER
             && self.0.random_range(0..Probability::ONE) < probability.numerator()
     }

@@ -23,8 +23,6 @@ pub(super) struct DiagramBuilder {
     /// The index in `lines` of each message in flight, by its id. `legs` has the same for legs.
     messages: BTreeMap<u64, usize>,
     legs: BTreeMap<u64, usize>,
-    /// The index in `points` of each host's latest point.
-    last: BTreeMap<Host, u32>,
     has_begun: bool,
     /// `true` if messages and routine events get no texts.
     pub(super) skips_routine: bool,
@@ -101,14 +99,12 @@ impl DiagramBuilder {
             } else {
                 Sign::Silent
             };
-            let place = self.points.len() as u32;
             self.points.push(DiagramPoint {
                 event: world.events(),
                 at: world.now(),
                 host: part.host,
                 sign: signs.fold(least, Sign::max),
                 text: paragraph(&part.texts, self.lang).into(),
-                before: self.last.insert(part.host, place),
             });
         }
 

@@ -1,17 +1,11 @@
 //! Collects the data of a space-time diagram for a stretch of time on one branch, by replaying it
 //! from a checkpoint. A host is a node, a client or the proxy between them. A [`DiagramPoint`] is the
 //! effect of one event on one host, and a [`DiagramLine`] is a message from one host to another.
-//!
-//! Causality is Lamport's happened-before relation: each point of a host follows the previous one,
-//! and receiving follows sending. Both lead forward in time, so no causal path between two points
-//! of the stretch leaves it. A [`Cone`] therefore needs no data from outside.
 
 mod builder;
-mod cone;
 mod routine;
 
 use builder::DiagramBuilder;
-pub use cone::Cone;
 use flotilla_raft::{MessageKind, Term, Time};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{Host, LossCause};
@@ -54,26 +48,6 @@ pub enum Sign {
     Crash,
 }
 
-impl Sign {
-    /// In ascending importance.
-    pub const ALL: [Self; 14] = [
-        Self::Silent,
-        Self::Plain,
-        Self::Timer,
-        Self::Learned,
-        Self::Asked,
-        Self::Answer,
-        Self::Vote,
-        Self::Commit,
-        Self::StepDown,
-        Self::Election,
-        Self::Leader,
-        Self::Changed,
-        Self::Restart,
-        Self::Crash,
-    ];
-}
-
 /// The effect of one event on one host.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DiagramPoint {
@@ -84,7 +58,6 @@ pub struct DiagramPoint {
     pub sign: Sign,
     /// Whole sentences. Silent effects add none.
     pub text: Box<str>,
-    before: Option<u32>,
 }
 
 /// The content of a line.
@@ -259,13 +232,6 @@ impl SpaceTime {
     /// In order of sending.
     pub fn lines(&self) -> &[DiagramLine] {
         &self.builder.lines
-    }
-}
-
-impl DiagramPoint {
-    /// The index of the same host's previous point, if that is in the stretch.
-    pub fn before(&self) -> Option<usize> {
-        self.before.map(|before| before as usize)
     }
 }
 

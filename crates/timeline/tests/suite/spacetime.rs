@@ -1,11 +1,11 @@
 //! Compares the space-time diagram of a stretch with a walk through the whole run. It must have
-//! every message with its fate, and its causality must agree with vector clocks.
+//! every message with its fate.
 
 use std::collections::BTreeMap;
 
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::Advance;
-use flotilla_simulator::sim::{Happening, Host, LegEnd, World};
+use flotilla_simulator::sim::{Happening, LegEnd, World};
 use flotilla_timeline::spacetime::{DiagramContent, DiagramLine, LineEnd, Sign, SpaceTime};
 use flotilla_timeline::{Granularity, Timeline};
 use proptest::prelude::*;
@@ -122,76 +122,6 @@ fn key(line: &DiagramLine) -> (bool, u64) {
     )
 }
 
-/// The event and the host of a point.
-type PointId = (u64, Host);
-type Clock = BTreeMap<Host, u64>;
-
-/// The vector clock of each point of the run.
-fn clocks(timeline: &Timeline) -> BTreeMap<PointId, Clock> {
-    let mut of_hosts: BTreeMap<Host, Clock> = BTreeMap::new();
-    let mut on_the_way: BTreeMap<(bool, u64), Clock> = BTreeMap::new();
-    let mut all = BTreeMap::new();
-    walk(timeline, |world| {
-        let mut touched: BTreeMap<Host, Vec<Clock>> = BTreeMap::new();
-        for leg in world.ended_legs() {
-            let sent = on_the_way.remove(&(false, leg.id));
-            let is_up = match leg.to {
-                LegEnd::Node(node) => world.server(node).is_some_and(|server| server.is_up()),
-                LegEnd::Client | LegEnd::Proxy => true,
-            };
-            if let Some(host) = Host::at(leg.to, leg, world).filter(|_| is_up) {
-                touched.entry(host).or_default().extend(sent);
-            }
-        }
-        for happening in world.happenings() {
-            if let Some(host) = Host::of(happening, world) {
-                touched.entry(host).or_default();
-            }
-            if let Happening::Delivered(head) = happening {
-                let sent = on_the_way.remove(&(true, head.id));
-                touched.entry(Host::Node(head.to)).or_default().extend(sent);
-            }
-        }
-        for leg in world.departed_legs() {
-            if let Some(host) = Host::at(leg.from, leg, world) {
-                touched.entry(host).or_default();
-            }
-        }
-        for (host, received) in touched {
-            let clock = of_hosts.entry(host).or_default();
-            for (other, count) in received.into_iter().flatten() {
-                let known = clock.entry(other).or_default();
-                *known = count.max(*known);
-            }
-            *clock.entry(host).or_default() += 1;
-            all.insert((world.events(), host), clock.clone());
-        }
-        for happening in world.happenings() {
-            if let Happening::Sent(head) | Happening::Duplicated(head) = happening {
-                on_the_way.insert((true, head.id), of_hosts[&Host::Node(head.from)].clone());
-            }
-            if let Happening::Copied(head, first) = happening {
-                let said = on_the_way[&(true, *first)].clone();
-                on_the_way.insert((true, head.id), said);
-            }
-        }
-        for leg in world.departed_legs() {
-            if let Some(host) = Host::at(leg.from, leg, world) {
-                on_the_way.insert((false, leg.id), of_hosts[&host].clone());
-            }
-        }
-    });
-    all
-}
-
-/// `true` if `one` happened before `other`, or is the same point.
-fn leads(clocks: &BTreeMap<PointId, Clock>, one: PointId, other: PointId) -> bool {
-    let count = clocks[&one][&one.1];
-    clocks[&other]
-        .get(&one.1)
-        .is_some_and(|&known| known >= count)
-}
-
 fn any_stretch() -> impl Strategy<Value = (u64, bool, u64, Time, Time)> {
     let times = (0u64..2_500_000, 1u64..400_000);
     (0u64..50, any::<bool>(), 1u64..200, times).prop_map(|(seed, chaos, segment, (from, long))| {
@@ -229,44 +159,6 @@ proptest! {
             prop_assert!(line.due >= line.sent);
         }
         prop_assert!(lines.is_empty(), "{:?} were never sent", lines);
-    }
-
-    #[test]
-    fn causality_matches_vector_clocks(
-        (seed, chaos, segment, from, until) in any_stretch(),
-        choice in any::<prop::sample::Index>(),
-    ) {
-        let timeline = timeline(&script(seed, chaos), segment);
-        let stretch = stretch(&timeline, from, until);
-        let clocks = clocks(&timeline);
-        let place = |point: usize| {
-            let point = &stretch.points()[point];
-            (point.event, point.host)
-        };
-        let points = stretch.points();
-        let told: Vec<PointId> = (0..points.len()).map(place).collect();
-        let walked: Vec<PointId> = clocks.keys().copied().filter(|place| told.contains(place)).collect();
-        prop_assert_eq!(walked.len(), told.len(), "each point is one of the run");
-        if points.is_empty() {
-            return Ok(());
-        }
-        let chosen = choice.index(points.len());
-        let cone = stretch.cone(chosen);
-        for other in 0..points.len() {
-            let led = leads(&clocks, place(other), place(chosen));
-            let came = leads(&clocks, place(chosen), place(other));
-            prop_assert_eq!(cone.points[other], led || came, "{:?} and {:?}", points[other], points[chosen]);
-        }
-        for (line, &is_in) in stretch.lines().iter().zip(&cone.lines) {
-            let departure = line.departure.map(place);
-            let receipt = match line.end {
-                LineEnd::Received(point) => Some(place(point)),
-                _ => None,
-            };
-            let led = receipt.is_some_and(|to| leads(&clocks, to, place(chosen)));
-            let came = departure.is_some_and(|from| leads(&clocks, place(chosen), from));
-            prop_assert_eq!(is_in, led || came, "{:?}", line);
-        }
     }
 }
 

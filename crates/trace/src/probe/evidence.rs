@@ -52,7 +52,7 @@ impl RecordedFact {
         }
     }
 
-    pub fn say(&self, lang: Lang) -> String {
+    pub(crate) fn say(&self, lang: Lang) -> String {
         use FailureSign::*;
 
         // A term 0 of a message may stand for a negative number, so only the quoted RPC shows it.
@@ -96,7 +96,7 @@ impl RecordedFact {
     }
 
     /// `true` if the program has stopped, so that the test must fail.
-    pub const fn is_fatal(&self) -> bool {
+    pub(crate) const fn is_fatal(&self) -> bool {
         matches!(
             self,
             Self::Sign(

@@ -76,7 +76,7 @@ catalogue! {
 }
 
 impl BrokenRule {
-    pub const fn rule(&self) -> PaperRule {
+    pub(crate) const fn rule(&self) -> PaperRule {
         match self {
             Self::AcceptedOldTerm(..) => PaperRule::RefuseOldTerm,
             Self::LoweredTerm(..) => PaperRule::RaiseTerm,

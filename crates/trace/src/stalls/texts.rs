@@ -120,7 +120,7 @@ impl Stall {
     }
 
     /// Says what has stopped moving, and then since which line, with the program's own indices.
-    pub fn sentences(&self, _: &Trace, lang: Lang) -> Vec<String> {
+    pub(crate) fn sentences(&self, _: &Trace, lang: Lang) -> Vec<String> {
         let mut texts = self.texts.iter().map(|text| text.say(lang));
         let mut sentences = Vec::from_iter(texts.next());
         let details = paragraph(

@@ -137,7 +137,9 @@ mod tests {
             step(30, cache, timeline);
         }
 
-        timeline.undo().unwrap();
+        let branch = timeline.branch();
+        let last_act = branch.last_act().expect("something was done");
+        timeline.seek_moment(branch.moment_before(last_act).expect("it has happened"));
         timeline.work(usize::MAX, &mut |_| {});
         step(30, cache, timeline);
     }

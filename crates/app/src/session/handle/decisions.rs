@@ -59,7 +59,7 @@ impl Session {
     }
 
     /// The question about the decision that the logs mark.
-    pub fn question_of_mark(&self) -> Option<AskedQuestion> {
+    pub(crate) fn question_of_mark(&self) -> Option<AskedQuestion> {
         self.question_of_caption()
             .or_else(|| AskedQuestion::of(&self.view().narration))
     }

@@ -15,7 +15,7 @@ impl FrameRequest {
     /// About 20 frames a second, while only heartbeats travel.
     pub const HEARTBEATS: Self = Self::Pause(35);
     /// About 12 frames a second, while only timers run. A longer pause would exceed the 0.1 s that a frame may report.
-    pub const TIMERS: Self = Self::Pause(70);
+    pub(crate) const TIMERS: Self = Self::Pause(70);
 
     pub const fn frame_if(more: bool) -> Self {
         if more { Self::Frame } else { Self::Rest }

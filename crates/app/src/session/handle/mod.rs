@@ -740,12 +740,12 @@ impl Session {
     }
 
     /// Notes a sign of the user, such as a move of the pointer. Without any, an idle run stops.
-    pub fn attend(&self) {
+    pub(crate) fn attend(&self) {
         self.state.borrow_mut().idle.seconds = 0.0;
     }
 
     /// Notes that a script plays the run, which then does not stop when it is idle.
-    pub fn leave_to_script(&self) {
+    pub(crate) fn leave_to_script(&self) {
         self.state.borrow_mut().idle.is_scripted = true;
     }
 

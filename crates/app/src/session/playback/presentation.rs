@@ -37,7 +37,7 @@ impl Presenting {
     }
 
     /// `true` while an audience sees it.
-    pub fn is_shown(&self) -> bool {
+    pub(crate) fn is_shown(&self) -> bool {
         self.of.as_ref().is_some_and(|of| of.is_shown)
     }
 

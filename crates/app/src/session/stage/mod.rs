@@ -220,7 +220,7 @@ fn add_buttons(scene: &mut Scene, playback: &Playback) {
 
 impl Scene {
     /// The present moment of a run that the session does not show.
-    pub fn still(run: &Run) -> Self {
+    pub(crate) fn still(run: &Run) -> Self {
         Self::still_with(run, Suspects::default())
     }
 

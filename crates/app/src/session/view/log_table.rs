@@ -147,7 +147,7 @@ pub(super) struct TableColumns<'a> {
 }
 
 impl<'a> TableColumns<'a> {
-    pub fn new(
+    pub(crate) fn new(
         span: RangeInclusive<u64>,
         width: f64,
         least_width: &'a dyn Fn(u64) -> f64,
@@ -211,14 +211,14 @@ impl<'a> TableColumns<'a> {
     }
 
     /// Passes over the indices that have no room.
-    pub fn unfold_each(&mut self, indices: impl IntoIterator<Item = u64>) {
+    pub(crate) fn unfold_each(&mut self, indices: impl IntoIterator<Item = u64>) {
         for index in indices {
             self.unfold(index);
         }
     }
 
     /// Stops at the first index that has no room.
-    pub fn unfold_until_full(&mut self, indices: impl Iterator<Item = u64>) {
+    pub(crate) fn unfold_until_full(&mut self, indices: impl Iterator<Item = u64>) {
         for index in indices {
             if !self.unfold(index) {
                 return;
@@ -227,7 +227,7 @@ impl<'a> TableColumns<'a> {
     }
 
     /// Gives a tight column the `width` of its command. Returns `false` if there is no room for that.
-    pub fn widen(&mut self, index: u64, width: impl FnOnce() -> f64) -> bool {
+    pub(crate) fn widen(&mut self, index: u64, width: impl FnOnce() -> f64) -> bool {
         let Some(position) = self.position(index, ColumnKind::Tight) else {
             return true;
         };
@@ -242,7 +242,7 @@ impl<'a> TableColumns<'a> {
     }
 
     /// The index and the width of each column that is no fold.
-    pub fn entries(&self) -> impl Iterator<Item = (u64, f64)> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (u64, f64)> {
         let entries = self.all.iter().filter(|column| !column.is_fold());
         entries.map(|column| (*column.indices.end(), column.width))
     }
@@ -257,7 +257,7 @@ impl<'a> TableColumns<'a> {
     }
 
     /// Returns as much of the `wished` width as leaves `kept` spare.
-    pub fn take_spare(&mut self, wished: f64, kept: f64) -> f64 {
+    pub(crate) fn take_spare(&mut self, wished: f64, kept: f64) -> f64 {
         let taken = wished.min(self.spare - kept).max(0.0);
         self.spare -= taken;
         taken

@@ -119,7 +119,7 @@ pub struct TableLayout {
 }
 
 impl TableLayout {
-    pub fn of(needs: &TableNeeds<'_>, (width, height): (f64, f64)) -> Self {
+    pub(crate) fn of(needs: &TableNeeds<'_>, (width, height): (f64, f64)) -> Self {
         let rows = needs.rows.len() as f64 + RIVER * needs.rivers as f64;
         let has_room_beside = width >= BESIDE_TABLE;
         let beside = needs.beside.filter(|_| has_room_beside);

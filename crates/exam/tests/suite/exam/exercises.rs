@@ -33,12 +33,7 @@ fn opposite(exercise: &Exercise) -> (Marks, usize) {
         }
         Marks::Possible(right) => (Marks::Possible(!right), 1),
         Marks::Reply { success, log } => {
-            let (right, wrong): (Vec<_>, Vec<_>) = exercise
-                .log_choices()
-                .into_iter()
-                .partition(|it| *it == log);
-            assert_eq!(right.len(), 1);
-            let (success, log) = (!success, wrong[0].clone());
+            let (success, log) = (!success, [log, vec![Term(1)]].concat());
             (Marks::Reply { success, log }, 2)
         }
     }

@@ -125,7 +125,7 @@ pub struct ClientHistory {
 
 impl ClientHistory {
     /// `world` is at the start of its run.
-    pub fn new(world: &World) -> Self {
+    pub(crate) fn new(world: &World) -> Self {
         Self::starting_with(world.starting_writes())
     }
 

@@ -42,7 +42,7 @@ struct Contact {
 }
 
 impl<'a> Reasoner<'a> {
-    pub fn new(run: Observers<'a>, narration: &'a Narration) -> Self {
+    pub(crate) fn new(run: Observers<'a>, narration: &'a Narration) -> Self {
         Self {
             run,
             world: run.world,
@@ -57,46 +57,46 @@ impl<'a> Reasoner<'a> {
         }
     }
 
-    pub fn career(&self, server: NodeId) -> Option<&'a Career> {
+    pub(crate) fn career(&self, server: NodeId) -> Option<&'a Career> {
         self.leadership.career(server)
     }
 
-    pub fn backlog(&self, server: NodeId) -> Backlog {
+    pub(crate) fn backlog(&self, server: NodeId) -> Backlog {
         self.run.chronicle.backlogs.of(server)
     }
 
-    pub const fn now(&self) -> Period {
+    pub(crate) const fn now(&self) -> Period {
         Period::instant(self.world.now())
     }
 
-    pub fn since(&self, start: Time) -> Period {
+    pub(crate) fn since(&self, start: Time) -> Period {
         Period::new(start, self.world.now())
     }
 
     /// Leaves out a reason that adds nothing.
-    pub fn say(&mut self, reason: Reason) {
+    pub(crate) fn say(&mut self, reason: Reason) {
         let mut said = self.found.reasons.iter();
         if said.all(|known| !implies(known, &reason)) {
             self.found.reasons.push(reason);
         }
     }
 
-    pub const fn has_reasons(&self) -> bool {
+    pub(crate) const fn has_reasons(&self) -> bool {
         !self.found.reasons.is_empty()
     }
 
-    pub fn has_said(&self, is_such: impl Fn(&Reason) -> bool) -> bool {
+    pub(crate) fn has_said(&self, is_such: impl Fn(&Reason) -> bool) -> bool {
         self.found.reasons.iter().any(is_such)
     }
 
-    pub fn say_each(&mut self, reasons: impl IntoIterator<Item = Reason>) {
+    pub(crate) fn say_each(&mut self, reasons: impl IntoIterator<Item = Reason>) {
         for reason in reasons {
             self.say(reason);
         }
     }
 
     /// Gives a reason that follows from these clauses and from Log Matching, unless a changed rule may have broken them.
-    pub fn say_by_rules(&mut self, reason: Reason, clauses: &[Clause]) {
+    pub(crate) fn say_by_rules(&mut self, reason: Reason, clauses: &[Clause]) {
         let mut changes = self.run.witness.wrong_rules().changes();
         let mut violations = self.run.monitor.violations().iter();
         let is_doubtful = changes.any(|change| clauses.contains(&Clause::of(change)))
@@ -112,7 +112,7 @@ impl<'a> Reasoner<'a> {
     }
 
     /// Says what a changed rule has let happen. Returns `false` if no rule can have acted.
-    pub fn say_of_changed_rule(&mut self, reason: Reason) -> bool {
+    pub(crate) fn say_of_changed_rule(&mut self, reason: Reason) -> bool {
         let has_acted = self.blame_changed_rules();
         if has_acted {
             self.say(reason);
@@ -122,18 +122,18 @@ impl<'a> Reasoner<'a> {
     }
 
     /// Gives the event log's sentence as the reason.
-    pub fn quote(&mut self, server: NodeId, rule: Rule) {
+    pub(crate) fn quote(&mut self, server: NodeId, rule: Rule) {
         self.say(Reason::Logged(InWords(Happening::Rule(server, rule))));
     }
 
     /// A violation and the lack of a leader are the ends of chains, and no single step explains them.
-    pub const fn follow_chain(&mut self) {
+    pub(crate) const fn follow_chain(&mut self) {
         self.follows_chain = true;
     }
 
     /// Adds an earlier event as one row. The causes that `trace` finds belong to that row's own question, so they are
     /// kept only in a chain, or if there is no such question.
-    pub fn earlier<T>(
+    pub(crate) fn earlier<T>(
         &mut self,
         occasion: Occasion,
         note: CauseNote,
@@ -155,7 +155,7 @@ impl<'a> Reasoner<'a> {
     }
 
     /// Keeps only the causes of something that the answer says in other words.
-    pub fn silently<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
+    pub(crate) fn silently<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
         let said = self.found.reasons.len();
         let result = follow(self);
         self.found.reasons.truncate(said);
@@ -163,7 +163,7 @@ impl<'a> Reasoner<'a> {
     }
 
     /// Keeps only the words for something that completes the picture, but has not led to the event.
-    pub fn without_causes<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
+    pub(crate) fn without_causes<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
         let causes = self.found.causes.clone();
         let result = follow(self);
         self.found.causes = causes;
@@ -171,7 +171,7 @@ impl<'a> Reasoner<'a> {
     }
 
     /// Keeps the causes, and those reasons that name a fault.
-    pub fn only_faults<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
+    pub(crate) fn only_faults<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
         let said = self.found.reasons.len();
         let result = follow(self);
         let new = self.found.reasons.split_off(said);
@@ -181,14 +181,14 @@ impl<'a> Reasoner<'a> {
         result
     }
 
-    pub fn moment(&mut self, occasion: Occasion, note: CauseNote) {
+    pub(crate) fn moment(&mut self, occasion: Occasion, note: CauseNote) {
         // An event does not lead to itself.
         if occasion.event < self.world.events() || occasion.initiator != Initiator::Servers {
             self.add(Cause::new(Some(occasion), note));
         }
     }
 
-    pub fn setting(&mut self, note: CauseNote) {
+    pub(crate) fn setting(&mut self, note: CauseNote) {
         self.add(Cause::new(None, note));
     }
 
@@ -201,23 +201,23 @@ impl<'a> Reasoner<'a> {
         }
     }
 
-    pub fn rest_on(&mut self, fault: &FaultPeriod) {
+    pub(crate) fn rest_on(&mut self, fault: &FaultPeriod) {
         self.moment(fault.began, fault.note.clone());
     }
 
-    pub fn rests_on(&self, fault: &FaultPeriod) -> bool {
+    pub(crate) fn rests_on(&self, fault: &FaultPeriod) -> bool {
         let mut occasions = self.found.causes.iter().filter_map(|cause| cause.occasion);
         occasions.any(|occasion| occasion.action() == fault.began.action())
     }
 
     /// Rests on the last period of a kind of fault that had begun by then, and returns its beginning.
-    pub fn rest_on_last(&mut self, kind: FaultKind, at: Time) -> Option<Time> {
+    pub(crate) fn rest_on_last(&mut self, kind: FaultKind, at: Time) -> Option<Time> {
         let fault = self.faults.last(kind, at)?;
         self.rest_on(fault);
         Some(fault.began.at)
     }
 
-    pub fn rest_on_crash(&mut self, server: NodeId, crash: Occasion) {
+    pub(crate) fn rest_on_crash(&mut self, server: NodeId, crash: Occasion) {
         let mut faults = self.faults.of(FaultKind::Down(server));
         match faults.find(|fault| fault.began == crash) {
             Some(fault) => self.rest_on(fault),
@@ -225,7 +225,7 @@ impl<'a> Reasoner<'a> {
         }
     }
 
-    pub fn rest_on_request(&mut self, operation: u64) {
+    pub(crate) fn rest_on_request(&mut self, operation: u64) {
         if let Some(occasion) = self.run.chronicle.request(operation) {
             self.moment(occasion, CauseNote::Request(operation));
         }
@@ -233,7 +233,7 @@ impl<'a> Reasoner<'a> {
 
     /// The event needed `server` to run, and to reach each of the `others`. If a cause stood in that way, the action
     /// that ended it is a cause, too.
-    pub fn relies_on(&mut self, server: NodeId, others: impl Into<NodeSet>, at: Time) {
+    pub(crate) fn relies_on(&mut self, server: NodeId, others: impl Into<NodeSet>, at: Time) {
         let contacts = others.into().iter().map(|other| Contact {
             one: server,
             other,
@@ -243,7 +243,7 @@ impl<'a> Reasoner<'a> {
     }
 
     /// Names the changed rules that have had an occasion to act. Returns `false` if there are none.
-    pub fn blame_changed_rules(&mut self) -> bool {
+    pub(crate) fn blame_changed_rules(&mut self) -> bool {
         let policy = self.world.config().raft.policy;
         let suspects = self
             .run
@@ -257,18 +257,18 @@ impl<'a> Reasoner<'a> {
     }
 
     /// The search for a cause has found nothing. A changed rule may complete an answer, but it is none by itself.
-    pub fn give_up(&mut self) {
+    pub(crate) fn give_up(&mut self) {
         if !self.blame_changed_rules() || self.found.reasons.is_empty() {
             self.admit_gap();
         }
     }
 
-    pub const fn admit_gap(&mut self) {
+    pub(crate) const fn admit_gap(&mut self) {
         self.found.is_incomplete = true;
     }
 
     /// Without a principle, the answer has stopped at something that the run no longer shows.
-    pub fn finish(mut self, principle: Option<Principle>) -> Reasoning {
+    pub(crate) fn finish(mut self, principle: Option<Principle>) -> Reasoning {
         for ending in self.endings() {
             self.add(ending);
         }
@@ -353,7 +353,7 @@ impl<'a> Reasoner<'a> {
     }
 
     /// `None` for a fault that lasts, that took no time, or that another one has replaced.
-    pub fn end_of(&self, fault: &FaultPeriod) -> Option<Time> {
+    pub(crate) fn end_of(&self, fault: &FaultPeriod) -> Option<Time> {
         let ended = fault.ended?;
         (ended != fault.began && !self.is_replaced(fault, ended)).then_some(ended.at)
     }

@@ -25,7 +25,12 @@ pub(crate) enum Whereabouts {
 
 impl AwaitedReply {
     /// `index` is the entry whose confirmation a leader needs. `None` unless `asker` is a candidate or a leader.
-    pub fn of(asker: NodeId, other: NodeId, index: LogIndex, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn of(
+        asker: NodeId,
+        other: NodeId,
+        index: LogIndex,
+        run: Observers<'_>,
+    ) -> Option<Self> {
         let purpose = RequestPurpose::of(run.world.server(asker)?)?;
         let under_way = unfinished(asker, other, run.world).filter_map(|(head, whereabouts)| {
             let part = ExchangePart::of(&head)?;

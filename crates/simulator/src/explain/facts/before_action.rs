@@ -31,7 +31,7 @@ pub(crate) struct LeaderThreat {
 
 impl BeforeAction {
     /// Call this just before an action. `None` if that action belongs to the last one.
-    pub fn next(&self, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn next(&self, run: Observers<'_>) -> Option<Self> {
         let world = run.world;
         if self.at == Some(world.now()) {
             return None;
@@ -56,22 +56,22 @@ impl BeforeAction {
         })
     }
 
-    pub const fn exists(&self) -> bool {
+    pub(crate) const fn exists(&self) -> bool {
         self.at.is_some()
     }
 
     /// `true` for the time of the last action, and for any later one.
-    pub fn precedes(&self, time: Time) -> bool {
+    pub(crate) fn precedes(&self, time: Time) -> bool {
         self.at.is_none_or(|at| at <= time)
     }
 
     /// `true` if the last action has sent this request, or if the request has ended since.
-    pub fn has_moved(&self, request: &OperationRecord) -> bool {
+    pub(crate) fn has_moved(&self, request: &OperationRecord) -> bool {
         self.precedes(request.asked) || request.ended > self.at
     }
 
     /// `true` if the write had another fate before the action, or has survived a further crash.
-    pub fn is_new_fate(&self, write: u64, now: &FateChange) -> bool {
+    pub(crate) fn is_new_fate(&self, write: u64, now: &FateChange) -> bool {
         let Some(earlier) = self.fate_of(write) else {
             return true;
         };

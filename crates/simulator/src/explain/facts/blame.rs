@@ -55,7 +55,7 @@ pub(crate) struct MessageRoute {
 }
 
 impl MessageRoute {
-    pub fn one_way(sender: NodeId, receivers: impl Into<NodeSet>, period: Period) -> Self {
+    pub(crate) fn one_way(sender: NodeId, receivers: impl Into<NodeSet>, period: Period) -> Self {
         Self {
             sender,
             receivers: receivers.into(),
@@ -69,21 +69,25 @@ impl MessageRoute {
         }
     }
 
-    pub fn round_trip(sender: NodeId, receivers: impl Into<NodeSet>, period: Period) -> Self {
+    pub(crate) fn round_trip(
+        sender: NodeId,
+        receivers: impl Into<NodeSet>,
+        period: Period,
+    ) -> Self {
         Self {
             trip: Trip::ThereAndBack,
             ..Self::one_way(sender, receivers, period)
         }
     }
 
-    pub fn inquiry(sender: NodeId, receiver: NodeId, period: Period) -> Self {
+    pub(crate) fn inquiry(sender: NodeId, receiver: NodeId, period: Period) -> Self {
         Self {
             trip: Trip::Inquiry,
             ..Self::one_way(sender, receiver, period)
         }
     }
 
-    pub fn poll(sender: NodeId, voters: NodeSet, period: Period) -> Self {
+    pub(crate) fn poll(sender: NodeId, voters: NodeSet, period: Period) -> Self {
         Self {
             trip: Trip::Poll,
             ..Self::one_way(sender, voters, period)
@@ -91,38 +95,43 @@ impl MessageRoute {
     }
 
     /// A candidate stores its own vote first, and needs the others within its election timeout.
-    pub fn election(candidate: NodeId, voters: NodeSet, period: Period, timeout: Span) -> Self {
+    pub(crate) fn election(
+        candidate: NodeId,
+        voters: NodeSet,
+        period: Period,
+        timeout: Span,
+    ) -> Self {
         Self {
             is_election: true,
             ..Self::poll(candidate, voters, period).within(timeout)
         }
     }
 
-    pub fn at_servers(servers: NodeSet, period: Period) -> Self {
+    pub(crate) fn at_servers(servers: NodeSet, period: Period) -> Self {
         Self {
             trip: Trip::None,
             ..Self::one_way(NodeId::from_index(0), servers, period)
         }
     }
 
-    pub const fn within(mut self, deadline: Span) -> Self {
+    pub(crate) const fn within(mut self, deadline: Span) -> Self {
         self.deadline = Some(deadline);
         self
     }
 
     /// For the question why something took as long as it did.
-    pub const fn timed(mut self) -> Self {
+    pub(crate) const fn timed(mut self) -> Self {
         self.is_timed = true;
         self
     }
 
-    pub const fn without(mut self, useless: NodeSet) -> Self {
+    pub(crate) const fn without(mut self, useless: NodeSet) -> Self {
         self.useless = useless;
         self
     }
 
     /// The sender had the votes or confirmations of these servers by the end of the period.
-    pub const fn answered_by(mut self, servers: NodeSet) -> Self {
+    pub(crate) const fn answered_by(mut self, servers: NodeSet) -> Self {
         self.answered = Some((servers, self.period.end));
         self
     }
@@ -159,7 +168,7 @@ impl MessageRoute {
     }
 
     /// `false` for a fault that only delays messages, or stops some of them.
-    pub fn is_barrier(self, fault: &FaultPeriod) -> bool {
+    pub(crate) fn is_barrier(self, fault: &FaultPeriod) -> bool {
         let is_too_slow = |deadline| mean_round_trip(fault) > deadline;
         stops_replies(fault) || self.deadline.is_some_and(is_too_slow)
     }
@@ -339,12 +348,12 @@ fn gain(action: &[FaultOnRoute<'_>], unexplained: &[Unexplained]) -> u64 {
 }
 
 impl<'a> BlamedFaults<'a> {
-    pub fn on(run: Observers<'a>, route: MessageRoute) -> Self {
+    pub(crate) fn on(run: Observers<'a>, route: MessageRoute) -> Self {
         Self::among(suspects(run, route), run, route)
     }
 
     /// Prefers the earliest barriers that prevent a quorum. Others account only for the servers that these leave out.
-    pub fn against(quorum: Count, run: Observers<'a>, route: MessageRoute) -> Self {
+    pub(crate) fn against(quorum: Count, run: Observers<'a>, route: MessageRoute) -> Self {
         let mut all = suspects(run, route);
         all.retain(|suspect| route.is_barrier(suspect.fault));
         let every_barrier = Self {
@@ -411,30 +420,30 @@ impl<'a> BlamedFaults<'a> {
         }
     }
 
-    pub fn only(mut self, is_such: impl Fn(&FaultPeriod) -> bool) -> Self {
+    pub(crate) fn only(mut self, is_such: impl Fn(&FaultPeriod) -> bool) -> Self {
         self.blamed.retain(|blamed| is_such(blamed.fault));
         self
     }
 
     /// Keeps the one action that explains the most.
-    pub fn foremost(self) -> Self {
+    pub(crate) fn foremost(self) -> Self {
         let first = self.blamed.first().map(|first| first.fault.began.action());
         self.only(|fault| Some(fault.began.action()) == first)
     }
 
-    pub fn barriers(self) -> Self {
+    pub(crate) fn barriers(self) -> Self {
         let route = self.route;
         self.only(|fault| route.is_barrier(fault))
     }
 
     /// A pause loses no message, so it counts among them.
-    pub fn delays(self) -> Self {
+    pub(crate) fn delays(self) -> Self {
         let route = self.route;
         self.only(|fault| !route.is_barrier(fault) || matches!(fault.kind, FaultKind::Paused(_)))
     }
 
     /// Tells in which directions a link was slow or lossy. Other faults have no direction.
-    pub fn direction(&self, blamed: FaultOnRoute<'_>, run: Observers<'_>) -> LinkDirection {
+    pub(crate) fn direction(&self, blamed: FaultOnRoute<'_>, run: Observers<'_>) -> LinkDirection {
         let FaultOnRoute { receiver, fault } = blamed;
         let MessageRoute { sender, period, .. } = self.route;
         let on_link = match fault.kind {
@@ -452,7 +461,7 @@ impl<'a> BlamedFaults<'a> {
     }
 
     /// The receivers that are down now, although a cut has the blame for their silence.
-    pub fn down_behind_cuts(&self, world: &World) -> NodeSet {
+    pub(crate) fn down_behind_cuts(&self, world: &World) -> NodeSet {
         let is_cut = |one: &&FaultOnRoute<'_>| matches!(one.fault.kind, FaultKind::Cut(..));
         let cut_off = self.blamed.iter().filter(is_cut).map(|one| one.receiver);
         cut_off
@@ -460,11 +469,11 @@ impl<'a> BlamedFaults<'a> {
             .collect()
     }
 
-    pub const fn is_empty(&self) -> bool {
+    pub(crate) const fn is_empty(&self) -> bool {
         self.blamed.is_empty()
     }
 
-    pub fn receivers(&self) -> NodeSet {
+    pub(crate) fn receivers(&self) -> NodeSet {
         self.blamed.iter().map(|blamed| blamed.receiver).collect()
     }
 }

@@ -32,7 +32,7 @@ pub(crate) enum ChangeStanding {
 
 impl ChangeStanding {
     /// The change that the world's last event has ended at this server, or else the one that the server works on.
-    pub fn at(server: &Server, world: &World, witness: &Witness) -> Option<Self> {
+    pub(crate) fn at(server: &Server, world: &World, witness: &Witness) -> Option<Self> {
         Self::lost(server, world)
             .or_else(|| Self::ended(server, world, witness))
             .or_else(|| Self::open(server, world))
@@ -62,7 +62,7 @@ impl ChangeStanding {
     }
 
     /// The first commit of a configuration that ends a change of the voters. The leader may begin the next one at once.
-    pub fn done(
+    pub(crate) fn done(
         leader: &Server,
         old: LogIndex,
         new: LogIndex,
@@ -119,7 +119,7 @@ pub(crate) struct AppendedChange {
 pub(crate) struct OpenChanges(Vec<AppendedChange>);
 
 impl OpenChanges {
-    pub fn add(&mut self, leader: &Server, index: LogIndex, world: &World) {
+    pub(crate) fn add(&mut self, leader: &Server, index: LogIndex, world: &World) {
         // The next leader finishes a change whose joint configuration is committed.
         if configuration_at(world, leader, index.previous()).is_joint() {
             return;
@@ -132,12 +132,12 @@ impl OpenChanges {
         });
     }
 
-    pub const fn is_empty(&self) -> bool {
+    pub(crate) const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Forgets the changes that are decided, and returns one that other entries have superseded.
-    pub fn take_superseded(&mut self, witness: &Witness) -> Option<AppendedChange> {
+    pub(crate) fn take_superseded(&mut self, witness: &Witness) -> Option<AppendedChange> {
         let verdict = |change: &AppendedChange| is_committed(change.index, change.term, witness);
         self.0.retain(|change| verdict(change) != Some(true));
         let place = self.0.iter().position(|change| verdict(change).is_some())?;

@@ -355,13 +355,13 @@ fn votes_for_rivals(candidate: &Server, voters: NodeSet, world: &World) -> (Node
 pub(crate) struct FailedTerms([Option<(Term, ElectionStanding)>; TERMS_KEPT]);
 
 impl FailedTerms {
-    pub fn get(&self, term: Term) -> Option<ElectionStanding> {
+    pub(crate) fn get(&self, term: Term) -> Option<ElectionStanding> {
         let (known, standing) = self.0[term.0 as usize % TERMS_KEPT]?;
         (known == term).then_some(standing)
     }
 
     /// Judges a term after one of its replies, and returns its standing if it has failed. Only a refusal is judged again.
-    pub fn judge(&mut self, term: Term, run: Observers<'_>) -> Option<ElectionStanding> {
+    pub(crate) fn judge(&mut self, term: Term, run: Observers<'_>) -> Option<ElectionStanding> {
         if matches!(
             self.get(term),
             Some(ElectionStanding::Split(_) | ElectionStanding::Outvoted(_))

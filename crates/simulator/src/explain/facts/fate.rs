@@ -53,7 +53,7 @@ pub(crate) fn has_fates(run: Observers<'_>) -> bool {
 
 impl FateChange {
     /// The same as [`Self::of`] for all the user's writes that the run remembers.
-    pub fn of_all(run: Observers<'_>) -> impl Iterator<Item = (&OperationRecord, Self)> {
+    pub(crate) fn of_all(run: Observers<'_>) -> impl Iterator<Item = (&OperationRecord, Self)> {
         run.world.requests().filter_map(move |number| {
             let write = run.world.operation(number)?;
             Some((write, Self::of(write, run)?))
@@ -61,7 +61,7 @@ impl FateChange {
     }
 
     /// Assumes [`has_fates`]. `None` for a read, for a failed comparison, and where the run cannot tell.
-    pub fn of(write: &OperationRecord, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn of(write: &OperationRecord, run: Observers<'_>) -> Option<Self> {
         let entry = match EntryStanding::of(write.number, run.witness) {
             EntryStanding::Forgotten => return None,
             EntryStanding::NotAppended => None,

@@ -47,7 +47,7 @@ pub enum NoWinnerCause {
 }
 
 impl Leaders {
-    pub fn of(world: &World) -> Self {
+    pub(crate) fn of(world: &World) -> Self {
         let Some(leader) = world.leader().and_then(|id| world.server(id)) else {
             return NoWinnerCause::of(world).map_or(Self::NoneYet, Self::NobodyCan);
         };
@@ -66,7 +66,7 @@ impl Leaders {
 }
 
 impl NoWinnerCause {
-    pub fn of(world: &World) -> Option<Self> {
+    pub(crate) fn of(world: &World) -> Option<Self> {
         if let Some(no_winner) = too_few_voters(world) {
             return Some(no_winner);
         }

@@ -25,7 +25,7 @@ pub(crate) enum PresentFault {
 
 impl PresentFault {
     /// The gravest fault that keeps the vote or the copy of `id` from `asker`. Only its disk impedes the asker itself.
-    pub fn of(id: NodeId, asker: NodeId, world: &World) -> Option<Self> {
+    pub(crate) fn of(id: NodeId, asker: NodeId, world: &World) -> Option<Self> {
         Self::barrier(id, asker, world).or_else(|| Self::delay(id, asker, world))
     }
 

@@ -27,7 +27,7 @@ struct QuorumWait {
 
 impl BlamedFaults<'_> {
     /// Keeps the fewest actions that hold up a quorum for as long as all of them do. Grave and early ones stay.
-    pub fn deciding(self, quorum: Count, run: Observers<'_>) -> Self {
+    pub(crate) fn deciding(self, quorum: Count, run: Observers<'_>) -> Self {
         let wait = QuorumWait {
             route: self.route,
             quorum,

@@ -37,7 +37,7 @@ pub(super) struct Properties<'a> {
 }
 
 impl<'a> Properties<'a> {
-    pub fn of_line(line: &'a Line) -> Self {
+    pub(crate) fn of_line(line: &'a Line) -> Self {
         use Line::*;
 
         match line {
@@ -241,7 +241,7 @@ impl<'a> Properties<'a> {
         }
     }
 
-    pub fn of_violation(damage: &'a Damage) -> Self {
+    pub(crate) fn of_violation(damage: &'a Damage) -> Self {
         match damage {
             Damage::StaleValue(.., write, _)
             | Damage::StaleNothing(_, write, _)
@@ -251,14 +251,14 @@ impl<'a> Properties<'a> {
         }
     }
 
-    pub fn of_erasure(line: &Line) -> Self {
+    pub(crate) fn of_erasure(line: &Line) -> Self {
         Self {
             index: Properties::of_line(line).index,
             ..harm()
         }
     }
 
-    pub fn of_rest() -> Self {
+    pub(crate) fn of_rest() -> Self {
         outcome()
     }
 

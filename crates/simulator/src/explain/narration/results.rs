@@ -173,7 +173,7 @@ impl WriteResult {
     }
 
     /// The writes whose names the sentence has. Empty if it only sums them up.
-    pub fn named(&self) -> &[NamedWrite] {
+    pub(crate) fn named(&self) -> &[NamedWrite] {
         // Of several writes that have survived, a later one may have replaced the value of another.
         if self.fate == WriteFate::Survived && self.writes.len() > 1 {
             return &[];
@@ -181,7 +181,7 @@ impl WriteResult {
         within_limit(&self.writes)
     }
 
-    pub const fn entry_fate(&self) -> EntryFate {
+    pub(crate) const fn entry_fate(&self) -> EntryFate {
         match self.fate {
             WriteFate::Survived | WriteFate::Saved | WriteFate::Committed => EntryFate::Committed,
             WriteFate::Stuck | WriteFate::Uncommitted => EntryFate::Stored,

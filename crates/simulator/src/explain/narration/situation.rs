@@ -131,7 +131,7 @@ impl Situation {
     }
 
     /// The oldest write without a result. Retries in this order keep the order of the writes.
-    pub const fn write_to_retry(&self) -> Option<u64> {
+    pub(crate) const fn write_to_retry(&self) -> Option<u64> {
         match *self {
             Self::Unanswered(.., request)
             | Self::OutcomeUnknown(.., request)

@@ -71,7 +71,7 @@ pub(crate) struct Backlogs {
 }
 
 impl Backlogs {
-    pub fn of(&self, server: NodeId) -> Backlog {
+    pub(crate) fn of(&self, server: NodeId) -> Backlog {
         let backlog = self.by_server.get(server.index());
         backlog.copied().unwrap_or_default()
     }
@@ -80,12 +80,18 @@ impl Backlogs {
         super::place_of(&mut self.by_server, server)
     }
 
-    pub fn learned(&mut self, server: NodeId, commit_index: LogIndex) {
+    pub(crate) fn learned(&mut self, server: NodeId, commit_index: LogIndex) {
         self.of_mut(server).commit_index = commit_index;
     }
 
     /// A leader has advanced its commitIndex from `old` to `index`.
-    pub fn committed(&mut self, leader: &Server, old: LogIndex, index: LogIndex, world: &World) {
+    pub(crate) fn committed(
+        &mut self,
+        leader: &Server,
+        old: LogIndex,
+        index: LogIndex,
+        world: &World,
+    ) {
         self.learned(leader.id(), index);
         let Some(term) = leader.log().term_at(index) else {
             return;
@@ -110,7 +116,7 @@ impl Backlogs {
     }
 
     /// A server's log has changed.
-    pub fn wrote(&mut self, server: &Server, now: Time) {
+    pub(crate) fn wrote(&mut self, server: &Server, now: Time) {
         let last_committed = self.last_committed;
         let backlog = self.of_mut(server.id());
         backlog.previous_end = std::mem::replace(&mut backlog.end, log_end(server));
@@ -134,7 +140,7 @@ impl Backlogs {
         }
     }
 
-    pub fn crashed(&mut self, server: &Server, crash: Occasion) {
+    pub(crate) fn crashed(&mut self, server: &Server, crash: Occasion) {
         let backlog = self.of_mut(server.id());
         let had = std::mem::replace(&mut backlog.end, log_end(server));
         if let Some((first, _)) = server.lost_in_crash.entries {
@@ -152,7 +158,7 @@ impl Backlogs {
         }
     }
 
-    pub fn wiped(&mut self, server: NodeId, occasion: Occasion) {
+    pub(crate) fn wiped(&mut self, server: NodeId, occasion: Occasion) {
         let last_committed = self.last_committed;
         let backlog = self.of_mut(server);
 
@@ -169,13 +175,13 @@ impl Backlogs {
         }
     }
 
-    pub fn noticed(&mut self, server: NodeId, leader: NodeId) {
+    pub(crate) fn noticed(&mut self, server: NodeId, leader: NodeId) {
         if let Some(empty) = &mut self.of_mut(server).empty {
             empty.noticed_by = Some(leader);
         }
     }
 
-    pub fn added(&mut self, server: NodeId, occasion: Occasion) {
+    pub(crate) fn added(&mut self, server: NodeId, occasion: Occasion) {
         self.of_mut(server).empty = Some(EmptyDisk {
             occasion,
             is_wiped: false,
@@ -188,17 +194,17 @@ impl Backlogs {
 }
 
 impl EmptyDisk {
-    pub fn has_taken_commits(&self) -> bool {
+    pub(crate) fn has_taken_commits(&self) -> bool {
         self.is_wiped && self.owed.1 > LogIndex::ZERO
     }
 }
 
 impl Backlog {
-    pub fn wipe(&self) -> Option<EmptyDisk> {
+    pub(crate) fn wipe(&self) -> Option<EmptyDisk> {
         self.empty.filter(|empty| empty.is_wiped)
     }
 
-    pub fn unrepaired_wipe(&self) -> Option<EmptyDisk> {
+    pub(crate) fn unrepaired_wipe(&self) -> Option<EmptyDisk> {
         self.wipe().filter(|wipe| wipe.made_up.is_none())
     }
 }

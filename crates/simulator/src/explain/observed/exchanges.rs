@@ -17,7 +17,7 @@ pub(crate) enum RequestPurpose {
 
 impl RequestPurpose {
     /// `None` for a follower, and for a server that is down.
-    pub fn of(server: &Server) -> Option<Self> {
+    pub(crate) fn of(server: &Server) -> Option<Self> {
         let node = server.node()?;
         let term = node.current_term();
         match node.role() {
@@ -40,7 +40,7 @@ pub(crate) struct ExchangePart {
 
 impl ExchangePart {
     /// `None` for a message that concerns neither a vote nor a copy.
-    pub const fn of(head: &MessageHead) -> Option<Self> {
+    pub(crate) const fn of(head: &MessageHead) -> Option<Self> {
         use MessageSummary::*;
         let (purpose, is_reply) = match head.says {
             PreVote { campaign_term, .. } => (RequestPurpose::PreVotes(campaign_term), false),
@@ -84,7 +84,7 @@ pub(crate) struct Exchanges(BTreeMap<(NodeId, NodeId), EndedMessage>);
 
 impl Exchanges {
     /// A late message of an earlier term replaces no record.
-    pub fn note(&mut self, head: &MessageHead, loss: Option<LossCause>, world: &World) {
+    pub(crate) fn note(&mut self, head: &MessageHead, loss: Option<LossCause>, world: &World) {
         if let Some(part) = ExchangePart::of(head)
             && world.server(part.asker).and_then(RequestPurpose::of) == Some(part.purpose)
         {
@@ -98,7 +98,7 @@ impl Exchanges {
     }
 
     /// `None` if no message has ended since the server began to ask for this.
-    pub fn last(
+    pub(crate) fn last(
         &self,
         asker: NodeId,
         other: NodeId,

@@ -48,7 +48,7 @@ pub(crate) enum CutBy {
 
 impl FaultKind {
     /// All the ways in which one link can be cut.
-    pub fn cuts(from: NodeId, to: NodeId) -> [Self; 4] {
+    pub(crate) fn cuts(from: NodeId, to: NodeId) -> [Self; 4] {
         [
             CutBy::Link,
             CutBy::Isolation(from),
@@ -71,7 +71,7 @@ pub(crate) struct FaultPeriod {
 
 impl FaultPeriod {
     /// A fault that only touches an end of the period does not count: its action came before or after the harm.
-    pub fn held_in(&self, period: Period) -> bool {
+    pub(crate) fn held_in(&self, period: Period) -> bool {
         if self.ended == Some(self.began) {
             return period.contains(self.began.at);
         }
@@ -96,7 +96,7 @@ pub(crate) struct FaultHistory(RedBlackTreeMapSync<FaultKind, PeriodList>);
 
 impl FaultHistory {
     /// With a note, the fault holds from now on. Other values, such as a higher latency, begin a new period.
-    pub fn set(&mut self, kind: FaultKind, note: Option<CauseNote>, occasion: Occasion) {
+    pub(crate) fn set(&mut self, kind: FaultKind, note: Option<CauseNote>, occasion: Occasion) {
         let open = self.of(kind).next();
         let open = open.filter(|fault| fault.ended.is_none());
         if open.map(|fault| &fault.note) == note.as_ref() {
@@ -121,7 +121,7 @@ impl FaultHistory {
     }
 
     /// Notes a kind of fault that takes no time.
-    pub fn mark(&mut self, kind: FaultKind, note: CauseNote, occasion: Occasion) {
+    pub(crate) fn mark(&mut self, kind: FaultKind, note: CauseNote, occasion: Occasion) {
         self.add(FaultPeriod {
             kind,
             note,
@@ -148,22 +148,26 @@ impl FaultHistory {
     }
 
     /// The newest comes first, here and in `during`.
-    pub fn of(&self, kind: FaultKind) -> impl Iterator<Item = &FaultPeriod> {
+    pub(crate) fn of(&self, kind: FaultKind) -> impl Iterator<Item = &FaultPeriod> {
         let list = self.0.get(&kind);
         list.into_iter().flat_map(|list| &list.newest_first)
     }
 
-    pub fn during(&self, kind: FaultKind, period: Period) -> impl Iterator<Item = &FaultPeriod> {
+    pub(crate) fn during(
+        &self,
+        kind: FaultKind,
+        period: Period,
+    ) -> impl Iterator<Item = &FaultPeriod> {
         self.of(kind).filter(move |fault| fault.held_in(period))
     }
 
     /// The last period that had begun by then.
-    pub fn last(&self, kind: FaultKind, at: Time) -> Option<&FaultPeriod> {
+    pub(crate) fn last(&self, kind: FaultKind, at: Time) -> Option<&FaultPeriod> {
         self.of(kind).find(|fault| fault.began.at <= at)
     }
 
     /// `true` if a fault of that time may be missing.
-    pub fn has_forgotten(&self, kind: FaultKind, period: Period) -> bool {
+    pub(crate) fn has_forgotten(&self, kind: FaultKind, period: Period) -> bool {
         let list = self.0.get(&kind);
         list.is_some_and(|list| list.forgotten_until >= Some(period.start))
     }

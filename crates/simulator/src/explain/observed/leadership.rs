@@ -97,12 +97,12 @@ impl Reign {
         }
     }
 
-    pub fn covers(&self, at: Time) -> bool {
+    pub(crate) fn covers(&self, at: Time) -> bool {
         self.won.at <= at && self.end.as_ref().is_none_or(|(left, _)| at < left.at)
     }
 
     /// The followers that this leader counted for an entry that it could not commit. It forgets them with its office.
-    pub fn confirmers(&self, index: LogIndex) -> NodeSet {
+    pub(crate) fn confirmers(&self, index: LogIndex) -> NodeSet {
         let places = (0..self.confirmed.len()).filter(|&place| self.confirmed[place] >= index);
         places.map(NodeId::from_index).collect()
     }
@@ -171,7 +171,7 @@ pub(crate) struct Career {
 
 impl Career {
     /// Its last two reigns, the older one first.
-    pub fn reigns(&self) -> impl Iterator<Item = &Reign> {
+    pub(crate) fn reigns(&self) -> impl Iterator<Item = &Reign> {
         self.previous_reign
             .as_deref()
             .into_iter()
@@ -214,16 +214,16 @@ struct LastHeartbeat {
 }
 
 impl Leadership {
-    pub fn career(&self, server: NodeId) -> Option<&Career> {
+    pub(crate) fn career(&self, server: NodeId) -> Option<&Career> {
         self.careers.get(server.index())
     }
 
-    pub fn latest_reign(&self) -> Option<&Reign> {
+    pub(crate) fn latest_reign(&self) -> Option<&Reign> {
         self.career(self.latest?)?.reign.as_ref()
     }
 
     /// The winner of the highest term at an earlier time. `None` also if that reign may be forgotten.
-    pub fn latest_reign_at(&self, at: Time) -> Option<&Reign> {
+    pub(crate) fn latest_reign_at(&self, at: Time) -> Option<&Reign> {
         let mut previous = self
             .careers
             .iter()
@@ -239,21 +239,21 @@ impl Leadership {
     }
 
     /// The last reign of each server.
-    pub fn reigns(&self) -> impl Iterator<Item = &Reign> {
+    pub(crate) fn reigns(&self) -> impl Iterator<Item = &Reign> {
         self.careers
             .iter()
             .filter_map(|career| career.reign.as_ref())
     }
 
     /// `None` if that leader has won twice since.
-    pub fn reign_in(&self, term: Term) -> Option<&Reign> {
+    pub(crate) fn reign_in(&self, term: Term) -> Option<&Reign> {
         self.careers
             .iter()
             .flat_map(Career::reigns)
             .find(|reign| reign.term == term)
     }
 
-    pub fn ballots(&self, term: Term) -> Vec<Ballot> {
+    pub(crate) fn ballots(&self, term: Term) -> Vec<Ballot> {
         let all = self
             .careers
             .iter()
@@ -263,12 +263,12 @@ impl Leadership {
     }
 
     /// The last one since the latest leader won.
-    pub const fn disruption(&self) -> Option<Disruption> {
+    pub(crate) const fn disruption(&self) -> Option<Disruption> {
         self.disruption
     }
 
     /// Since then, the server has got no heartbeat of the latest leader.
-    pub fn silent_since(&self, server: NodeId) -> Time {
+    pub(crate) fn silent_since(&self, server: NodeId) -> Time {
         let won = self.latest_reign().map_or(Time::ZERO, |reign| reign.won.at);
         self.last_heartbeat(server).arrived.max(won)
     }
@@ -280,7 +280,7 @@ impl Leadership {
             .unwrap_or_default()
     }
 
-    pub fn delivered(&mut self, head: &MessageHead, world: &World) {
+    pub(crate) fn delivered(&mut self, head: &MessageHead, world: &World) {
         if is_from_leader(head) && self.latest == Some(head.from) {
             let last = place_of(&mut self.heartbeats, head.to);
             last.arrived = world.now();
@@ -291,7 +291,7 @@ impl Leadership {
     }
 
     /// Call this after the event's rules. `fault` is the occasion of a restart.
-    pub fn note_timer(&mut self, server: NodeId, world: &World, fault: Occasion) {
+    pub(crate) fn note_timer(&mut self, server: NodeId, world: &World, fault: Occasion) {
         if !world.has_set_election_timer(server) {
             return;
         }
@@ -320,7 +320,7 @@ impl Leadership {
         *place_of(&mut self.timers, server) = (world.now(), reset, None);
     }
 
-    pub fn note_choice(&mut self, server: NodeId, choice: TimeoutChoice) {
+    pub(crate) fn note_choice(&mut self, server: NodeId, choice: TimeoutChoice) {
         let (.., chosen) = place_of(&mut self.timers, server);
         *chosen = Some(choice);
     }
@@ -336,7 +336,13 @@ impl Leadership {
         (winner != Some(candidate)).then(|| last.origin.as_ref().unwrap_or(last).clone())
     }
 
-    pub fn confirmed(&mut self, leader: NodeId, follower: NodeId, index: LogIndex, world: &World) {
+    pub(crate) fn confirmed(
+        &mut self,
+        leader: NodeId,
+        follower: NodeId,
+        index: LogIndex,
+        world: &World,
+    ) {
         if world
             .server(leader)
             .is_some_and(|leader| leader.commit_index() < index)
@@ -346,7 +352,7 @@ impl Leadership {
         }
     }
 
-    pub fn crashed(&mut self, server: NodeId, occasion: Occasion) {
+    pub(crate) fn crashed(&mut self, server: NodeId, occasion: Occasion) {
         let reign = self.latest_reign();
         if reign.is_some_and(|reign| reign.leader == server && reign.end.is_none()) {
             self.losses.crashes += 1;
@@ -355,7 +361,13 @@ impl Leadership {
         self.end_reign(server, occasion, ReignEnd::Crash);
     }
 
-    pub fn observe(&mut self, server: NodeId, rule: &Rule, world: &World, occasion: Occasion) {
+    pub(crate) fn observe(
+        &mut self,
+        server: NodeId,
+        rule: &Rule,
+        world: &World,
+        occasion: Occasion,
+    ) {
         match *rule {
             Rule::StartPreVote { campaign_term } => {
                 self.begin_candidacy(server, campaign_term, world, occasion)

@@ -20,7 +20,7 @@ pub(crate) struct Observers<'a> {
 
 impl Observers<'_> {
     /// `true` if the run has Raft's own rules, and no check has found a violation.
-    pub fn is_correct_and_safe(self) -> bool {
+    pub(crate) fn is_correct_and_safe(self) -> bool {
         self.world.config().raft.policy.is_correct() && self.monitor.is_safe()
     }
 }

@@ -107,7 +107,7 @@ impl Witness {
     }
 
     /// Remembers what explanations need of the world's last event.
-    pub fn observe(&mut self, world: &World) {
+    pub(crate) fn observe(&mut self, world: &World) {
         self.observe_checked(world, None);
     }
 
@@ -622,7 +622,7 @@ impl Witness {
     }
 
     /// Forgets all that only explanations need, except the operations from that place on.
-    pub fn forget(&mut self, operations: usize) {
+    pub(crate) fn forget(&mut self, operations: usize) {
         self.commits.keep_from(usize::MAX);
         self.taken.keep_from(usize::MAX);
         self.operations.keep_from(operations);
@@ -635,7 +635,7 @@ impl Witness {
     }
 
     /// Takes back what was forgotten from a later memory of the same run.
-    pub fn recall(&mut self, later: &Self) {
+    pub(crate) fn recall(&mut self, later: &Self) {
         self.commits.recall(&later.commits);
         self.taken.recall(&later.taken);
         self.operations.recall(&later.operations);
@@ -740,11 +740,11 @@ impl Witness {
     }
 
     /// The last event that made a server a follower.
-    pub fn last_role_change(&self, node: NodeId) -> Option<(Time, RoleChange)> {
+    pub(crate) fn last_role_change(&self, node: NodeId) -> Option<(Time, RoleChange)> {
         self.nodes.get(node.index())?.turn
     }
 
-    pub fn campaign(&self, node: NodeId) -> Option<&Campaign> {
+    pub(crate) fn campaign(&self, node: NodeId) -> Option<&Campaign> {
         self.nodes.get(node.index())?.campaign.as_ref()
     }
 
@@ -759,27 +759,27 @@ impl Witness {
     }
 
     /// The last change of the members that a server gave up since it was last elected.
-    pub fn aborted_change(&self, node: NodeId) -> Option<AbortedChange> {
+    pub(crate) fn aborted_change(&self, node: NodeId) -> Option<AbortedChange> {
         self.nodes.get(node.index())?.aborted
     }
 
     /// The last transfer that a server gave up since it was last elected: to whom, and when.
-    pub fn failed_transfer(&self, node: NodeId) -> Option<(NodeId, Time)> {
+    pub(crate) fn failed_transfer(&self, node: NodeId) -> Option<(NodeId, Time)> {
         self.nodes.get(node.index())?.failed_transfer
     }
 
     /// The elections without a winner since somebody last led.
-    pub const fn late_elections(&self) -> Option<FailedElections> {
+    pub(crate) const fn late_elections(&self) -> Option<FailedElections> {
         self.late
     }
 
     /// The last snapshots that came too late, one after another.
-    pub fn outdated(&self, node: NodeId) -> Option<Outdated> {
+    pub(crate) fn outdated(&self, node: NodeId) -> Option<Outdated> {
         self.nodes.get(node.index())?.outdated
     }
 
     /// The last removal of an entry at `index` from a server's log.
-    pub fn removal(&self, node: NodeId, index: LogIndex) -> Option<Removal> {
+    pub(crate) fn removal(&self, node: NodeId, index: LogIndex) -> Option<Removal> {
         let removals = self.nodes.get(node.index())?.removals.iter();
         removals
             .rev()
@@ -788,7 +788,7 @@ impl Witness {
     }
 
     /// The removal of an entry from the log of the leader that had appended it.
-    pub fn removal_after(&self, entry: OperationEntry) -> Option<Removal> {
+    pub(crate) fn removal_after(&self, entry: OperationEntry) -> Option<Removal> {
         let removals = &self.nodes.get(entry.node.index())?.removals;
         removals.iter().copied().find(|removal| {
             removal.at >= entry.at && (removal.first..=removal.last).contains(&entry.index)
@@ -873,7 +873,7 @@ impl Witness {
     }
 
     /// The reason of a message that refuses a vote, if it is remembered.
-    pub fn refusal(&self, message: MessageHead) -> Option<VoteRefusal> {
+    pub(crate) fn refusal(&self, message: MessageHead) -> Option<VoteRefusal> {
         let mut refusals = self.nodes.get(message.from.index())?.refusals.iter();
         let refused = refusals.find(|refused| refused.message == Some(message.id));
         refused.map(|refused| refused.why)

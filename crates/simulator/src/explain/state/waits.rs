@@ -90,13 +90,7 @@ impl OperationWait {
         }
     }
 
-    /// The proxy's plan, which a reply can still change: `plans to try S5`.
-    pub fn next(&self, lang: Lang) -> Option<String> {
-        let next = self.next?;
-        Some(say!(lang, "plans to try {server}", server = next))
-    }
-
-    /// The same for the stage, which shows the proxy as a part of the client: `the client plans to try S5`.
+    /// The proxy's plan, which a reply can still change. The stage shows the proxy as a part of the client: `the client plans to try S5`.
     pub fn proxy_next(&self, lang: Lang) -> Option<String> {
         Some(say!(
             lang,

@@ -52,7 +52,7 @@ impl CourseText {
 }
 
 impl Phrase {
-    pub fn plain(text: &str) -> Self {
+    pub(crate) fn plain(text: &str) -> Self {
         Self(Lang::ALL.map(|_| Some(text.into())), None)
     }
 
@@ -110,7 +110,7 @@ pub struct Placeholders([Option<NodeId>; 2]);
 
 impl Placeholders {
     /// The placeholders in a text.
-    pub const WORDS: [&'static str; 2] = ["{leader}", "{follower}"];
+    pub(crate) const WORDS: [&'static str; 2] = ["{leader}", "{follower}"];
 
     pub fn of(world: &World) -> Self {
         let selectors = [NodeSelector::Leader, NodeSelector::Follower];

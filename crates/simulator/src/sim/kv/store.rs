@@ -70,7 +70,7 @@ pub struct SessionExpired {
 }
 
 impl Store {
-    pub fn new(policy: Policy) -> Self {
+    pub(crate) fn new(policy: Policy) -> Self {
         Self {
             pairs: RedBlackTreeMapSync::new_sync(),
             sessions: RedBlackTreeMapSync::new_sync(),
@@ -128,7 +128,7 @@ impl Store {
     }
 
     /// The answer to a retry, without applying it. `None` if the command would take effect.
-    pub fn recall(&self, command: &Command) -> Option<Result<Response, SessionExpired>> {
+    pub(crate) fn recall(&self, command: &Command) -> Option<Result<Response, SessionExpired>> {
         let session = self.session_that_saw(command).transpose()?;
         Some(session.map(|session| session.response.clone()))
     }
@@ -183,7 +183,7 @@ impl Store {
     }
 
     /// Serialises pairs, sessions and time for a snapshot. Equal stores have equal bytes.
-    pub fn to_bytes(&self) -> Vec<u8> {
+    pub(crate) fn to_bytes(&self) -> Vec<u8> {
         let pairs: Vec<_> = self.pairs.iter().collect();
         let sessions: Vec<_> = self.open_sessions().collect();
         postcard::to_allocvec(&(self.time, pairs, sessions)).expect("writing to memory cannot fail")

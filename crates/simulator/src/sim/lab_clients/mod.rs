@@ -282,7 +282,7 @@ impl World {
     }
 
     /// `true` if a request has searched for longer than an election takes, and still has no leader to find.
-    pub fn searches_in_vain(&self, operation: u64) -> bool {
+    pub(crate) fn searches_in_vain(&self, operation: u64) -> bool {
         self.lab_client_of(operation).is_some_and(|client| {
             client.pauses(operation) >= SHORT_PAUSES && !self.reaches_leader(client.beside)
         })

@@ -51,7 +51,7 @@ struct NodeReplay {
 
 impl World {
     /// Returns a world at the start of the recording.
-    pub fn observed(recording: Arc<Recording>) -> Self {
+    pub(crate) fn observed(recording: Arc<Recording>) -> Self {
         let start = &recording.start;
         let nodes: NodeSet = start.iter().map(|&(id, _)| id).collect();
         let config = Config {
@@ -96,7 +96,7 @@ impl World {
     }
 
     /// The observation of the last event, or the first one at the start. `None` if the world is simulated.
-    pub fn observation(&self) -> Option<&Observation> {
+    pub(crate) fn observation(&self) -> Option<&Observation> {
         let replay = self.replay.as_ref()?;
         replay.recording.events.get(replay.next.saturating_sub(1))
     }

@@ -27,13 +27,13 @@ impl World {
 
     /// Forgets the records of finished operations, which the simulation does not need. Returns the
     /// position of the first remaining record.
-    pub fn forget_operations(&mut self) -> usize {
+    pub(crate) fn forget_operations(&mut self) -> usize {
         self.clients.forget_all(self.legs.operations());
         self.clients.records().indices().next().unwrap_or_default()
     }
 
     /// Takes back forgotten records from a `later` world of the same run.
-    pub fn recall_operations(&mut self, later: &Self) {
+    pub(crate) fn recall_operations(&mut self, later: &Self) {
         self.clients.recall(later.clients.records());
     }
 

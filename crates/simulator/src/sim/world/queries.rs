@@ -104,7 +104,7 @@ impl World {
     }
 
     /// Returns the last leader that a node named and the proxy did not ask.
-    pub const fn proxy_declined(&self) -> Option<DeclinedHint> {
+    pub(crate) const fn proxy_declined(&self) -> Option<DeclinedHint> {
         self.proxy.last_declined()
     }
 
@@ -162,7 +162,7 @@ impl World {
     }
 
     /// Returns the client with this name; creates it if it is new.
-    pub fn client_named(&mut self, name: &str) -> ClientId {
+    pub(crate) fn client_named(&mut self, name: &str) -> ClientId {
         self.clients.named(name)
     }
 
@@ -204,7 +204,7 @@ impl World {
 
     /// Returns the end of an activity that is under way, or [`ENDLESS`](crate::sim::ENDLESS) if it
     /// runs until it is stopped.
-    pub fn end_of(&self, activity: Activity) -> Option<Time> {
+    pub(crate) fn end_of(&self, activity: Activity) -> Option<Time> {
         match activity {
             Activity::Load => {
                 let ends = self.loads.iter().map(Load::until);

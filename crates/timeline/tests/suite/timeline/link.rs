@@ -81,26 +81,6 @@ fn acting_before_linked_end_starts_branch() {
 }
 
 #[test]
-fn redo_works_on_unsimulated_linked_branch() {
-    let mut timeline = forked();
-    go_to(&mut timeline, 500_000);
-    let mut again = opened(&timeline);
-    assert_eq!(again.branch().done(), []);
-    for (at, step) in [
-        (1_000_000, Verb::Crash(node(1))),
-        (2_000_000, Verb::Restart(node(1))),
-    ] {
-        assert_eq!(again.redoable().map(|step| &step.verb), Some(&step));
-        assert_eq!(again.redo().map(|step| step.verb), Some(step));
-        assert_eq!(arrive(&mut again), JourneyProgress::Arrived);
-        assert_eq!(again.moment().at, Time(at));
-        assert_is_as_straight(&again);
-    }
-    assert_eq!(again.run().steps_taken(), 2);
-    assert_eq!(again.redo(), None);
-}
-
-#[test]
 fn false_end_is_sought_incrementally_then_dropped() {
     let until = Time(24 * 60 * 60 * 1_000_000);
     let mut timeline = live();

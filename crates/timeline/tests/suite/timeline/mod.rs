@@ -69,6 +69,16 @@ fn assert_is_as_straight(timeline: &Timeline) {
     );
 }
 
+/// Goes to just before the last act that the playhead has passed, if there is one.
+fn seek_before_last_act(timeline: &mut Timeline) {
+    let branch = timeline.branch();
+    let passed = &branch.script().steps[..timeline.run().steps_taken()];
+    let act = passed.iter().rposition(|step| step.is_by_user());
+    if let Some(moment) = act.and_then(|act| branch.moment_before(act)) {
+        timeline.seek_moment(moment);
+    }
+}
+
 /// Rebuilds the timeline from its saved scripts and their ends.
 fn reopened(timeline: &Timeline) -> Timeline {
     let scripts = timeline
@@ -126,8 +136,7 @@ enum Act {
     Heal,
     Isolate(u8),
     PauseTwo(u8),
-    Undo,
-    Redo,
+    BeforeLastAct,
     Show(usize),
     Discard(usize),
     Find(bool, u8),
@@ -149,8 +158,7 @@ fn act() -> impl Strategy<Value = Act> {
         1 => Just(Act::Heal),
         1 => (1..=5_u8).prop_map(Act::Isolate),
         2 => (1..=4_u8).prop_map(Act::PauseTwo),
-        2 => Just(Act::Undo),
-        2 => Just(Act::Redo),
+        2 => Just(Act::BeforeLastAct),
         3 => (0..8_usize).prop_map(Act::Show),
         1 => (0..8_usize).prop_map(Act::Discard),
         3 => (any::<bool>(), 0..9_u8).prop_map(|(back, kind)| Act::Find(back, kind)),
@@ -205,8 +213,7 @@ fn go(timeline: &mut Timeline, act: &Act) {
             let both = [number, number + 1].map(s);
             verb(Verb::Pause(both.into_iter().collect()));
         }
-        Act::Undo => drop(timeline.undo()),
-        Act::Redo => drop(timeline.redo()),
+        Act::BeforeLastAct => seek_before_last_act(timeline),
         Act::Show(place) => timeline.show(id(place, timeline)),
         Act::Discard(place) => drop(timeline.discard(id(place, timeline))),
         Act::Find(back, kind) => {
@@ -493,7 +500,7 @@ fn switching_branch_during_seek_mixes_nothing() {
         match turn / 2 {
             0 => timeline.step(&mut |_| {}),
             1 => timeline.step_back(),
-            2 => drop(timeline.undo()),
+            2 => seek_before_last_act(&mut timeline),
             _ => timeline.stop(),
         }
         arrive(&mut timeline);
@@ -514,7 +521,7 @@ fn end_is_judged_after_last_due_event() {
         Act::StepBack,
         Act::Step,
         Act::Heal,
-        Act::Undo,
+        Act::BeforeLastAct,
     ] {
         perform(&mut timeline, &act);
         assert_is_as_straight(&timeline);

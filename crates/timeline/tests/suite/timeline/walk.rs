@@ -23,8 +23,6 @@ pub enum Target {
     JustAfter(u64),
     /// Just before the step with this index, at its time.
     Before(usize),
-    /// Just after the last action of the step with this index.
-    After(usize),
     Moment(Moment),
     /// An act happens at the playhead.
     Act,
@@ -127,15 +125,11 @@ impl Target {
                 (false, events) => after_event(branch, now, events - 1),
                 (true, events) => after_event(branch, now, events),
             },
-            Act::Undo => match (0..run.steps_taken()).rfind(|&step| is_act(branch, step)) {
-                Some(step) => Self::Before(step),
-                None => Self::Same,
-            },
-            Act::Redo => {
-                let mut later = run.steps_taken()..branch.script().steps.len();
-                later
-                    .find(|&step| is_act(branch, step))
-                    .map_or(Self::Same, Self::After)
+            Act::BeforeLastAct => {
+                match (0..run.steps_taken()).rfind(|&step| is_act(branch, step)) {
+                    Some(step) => Self::Before(step),
+                    None => Self::Same,
+                }
             }
             Act::Show(place) => {
                 let branches = timeline.branches();
@@ -189,15 +183,6 @@ impl Target {
                     tick,
                     at: script.steps[step].at,
                 }
-            }
-            Self::After(step) => {
-                let mut run = walk(script, goes_on, Time(u64::MAX), |walked| {
-                    walked.run.steps_taken() <= step
-                });
-                while run.is_within_step() {
-                    run.advance(Time(u64::MAX));
-                }
-                Moment::of(&run)
             }
             Self::Moment(moment) => moment,
             Self::Act => {

@@ -31,14 +31,18 @@ pub(crate) struct Description<'a> {
 }
 
 impl<'a> Description<'a> {
-    pub fn of(state: &(impl Describe + ?Sized), run: Observers<'a>) -> Vec<Reason> {
+    pub(crate) fn of(state: &(impl Describe + ?Sized), run: Observers<'a>) -> Vec<Reason> {
         let mut description = Self::new(run);
         state.describe(&mut description);
         description.reasons
     }
 
     /// Says what keeps the replies of these servers from `asker` now.
-    pub fn of_present_faults(asker: NodeId, servers: NodeSet, run: Observers<'a>) -> Vec<Reason> {
+    pub(crate) fn of_present_faults(
+        asker: NodeId,
+        servers: NodeSet,
+        run: Observers<'a>,
+    ) -> Vec<Reason> {
         let mut description = Self::new(run);
         description.say_present_faults(asker, servers);
         description.reasons

@@ -29,7 +29,7 @@ pub(super) struct CommittedContents {
 
 impl CommittedContents {
     /// Notes the entries up to `last`, whose terms `term_at` gives.
-    pub fn extend(
+    pub(crate) fn extend(
         &mut self,
         world: &World,
         last: LogIndex,
@@ -50,7 +50,13 @@ impl CommittedContents {
     }
 
     /// Looks at the entry that a leader has just appended. `committed` is the term of the committed entry at that index.
-    pub fn appended(&mut self, leader: &Server, index: LogIndex, committed: Term, world: &World) {
+    pub(crate) fn appended(
+        &mut self,
+        leader: &Server,
+        index: LogIndex,
+        committed: Term,
+        world: &World,
+    ) {
         let entry = leader.log().get(index);
         let Some(entry) = entry.filter(|entry| entry.term == committed) else {
             return;
@@ -66,14 +72,14 @@ impl CommittedContents {
         }
     }
 
-    pub fn is_lookalike(&self, index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
+    pub(crate) fn is_lookalike(&self, index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
         match self.committed_at(index) {
             Some(committed) => are_lookalikes(entry, committed),
             None => self.latecomers_at(index).any(|late| late == entry),
         }
     }
 
-    pub fn has_lookalike_of(&self, entry: OperationEntry) -> bool {
+    pub(crate) fn has_lookalike_of(&self, entry: OperationEntry) -> bool {
         match self.committed_at(entry.index) {
             Some(committed) => entry.is_lookalike_of(committed),
             None => self

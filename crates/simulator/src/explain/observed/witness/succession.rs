@@ -37,7 +37,7 @@ pub(super) struct TimedOutElection {
 }
 
 impl Succession {
-    pub fn observe(&mut self, world: &World, node: NodeId, rule: Rule) {
+    pub(crate) fn observe(&mut self, world: &World, node: NodeId, rule: Rule) {
         match rule {
             Rule::BecomeLeader { term } => {
                 if self.latest.is_none_or(|(_, latest)| latest < term) {
