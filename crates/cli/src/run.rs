@@ -360,7 +360,7 @@ const fn verdict(is_ok: bool) -> &'static str {
     if is_ok { "ok" } else { "failed" }
 }
 
-const CORRECTED_CLIENTS: &str = "Earlier versions of Flotilla ran a client beside a server differently. If one of them saved this file, see “Old files” on the manual's page about scenarios.";
+const CORRECTED_CLIENTS: &str = "Earlier versions of Flotilla ran a client beside a server differently. If one of them saved this file, see “Old files” in the manual's changelog.";
 
 fn failure_lines(file: &str, failures: &[Failure]) -> String {
     let mut text = String::new();

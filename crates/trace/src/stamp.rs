@@ -140,11 +140,18 @@ fn date(text: &str) -> Option<u64> {
         return None;
     }
 
+    // `time` has no leap seconds, so one counts as the first second of the next minute.
+    let is_leap = parsed.second() == Some(60);
+    if is_leap {
+        parsed.set_second(59)?;
+    }
+
     let offset = UtcOffset::try_from(parsed).unwrap_or(UtcOffset::UTC);
     let date = PrimitiveDateTime::try_from(parsed)
         .ok()?
         .assume_offset(offset);
-    u64::try_from(date.unix_timestamp_nanos() / 1_000).ok()
+    let micros = u64::try_from(date.unix_timestamp_nanos() / 1_000).ok()?;
+    Some(micros + u64::from(is_leap) * 1_000_000)
 }
 
 #[cfg(test)]
@@ -163,6 +170,7 @@ mod tests {
             ("2024-06-13T05:41:12.969-0400", 1_718_271_672_969_000),
             ("2024-06-13 09:41:12,969", 1_718_271_672_969_000),
             ("2024/06/13 09:41:12", 1_718_271_672_000_000),
+            ("2016-12-31T23:59:60Z", 1_483_228_800_000_000),
             ("2000-3-1 0:0:0", 951_868_800_000_000),
         ] {
             assert_eq!(date(text), Some(micros), "{text}");

@@ -9,7 +9,7 @@ use flotilla_simulator::scenario::{Expectation, FigureScript, Step, Verb, all_ho
 use flotilla_text::i18n::Lang;
 use test_support::scenario;
 
-/// The released addresses, with the votes and values that `pins` does not cover.
+/// The published addresses, with the votes and values that `pins` does not cover.
 #[rustfmt::skip]
 const ADDRESSES: &[(&str, &str)] = &[
     ("opening", "leader = 'S1', value.all = { x = '1', y = '2' }"),
