@@ -7,6 +7,7 @@ use std::process::{Command, Output};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use encoding_rs::{GBK, UTF_8, UTF_16LE, WINDOWS_1252};
 use flotilla_course as course;
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{Scenario, Step, Verb};
@@ -218,6 +219,7 @@ fn every_listed_student_gets_a_row() {
          names.csv:2: Flotilla treated “Link · Name” as a heading, not as a student.\n\
          Homework #1.csv:1: Flotilla treated “Time · Name · Homework #1. Paste your link here. · Homework #2” as a heading, not as a student.\n\
          nothing.csv:1: Flotilla treated “Nombre · Enlace” as a heading, not as a student.\n\
+         windows.csv is not UTF-8, so Flotilla has read it as windows-1252. If a name looks wrong, save the list as CSV UTF-8.\n\
          windows.csv:1: Flotilla treated “Nome · Link” as a heading, not as a student.\n\
          titles.csv:1: Flotilla treated “Apellidos · Nombre · Matrícula · Correo · Entrega” as a heading, not as a student.\n\
          titles.csv contains no submissions.\n"
@@ -403,7 +405,7 @@ fn unreadable_list_reports_remedy() {
     let told = text(&graded.stderr);
     assert_eq!(
         told,
-        "picture.csv:1:1: the file is not UTF-8 text; save it as UTF-8\n\
+        "picture.csv: the file is not UTF-8 text; save it as UTF-8\n\
          book.xlsx is a spreadsheet. Save it as CSV.\n\
          damaged.zip cannot be unpacked. Download it again, or unpack it yourself.\n"
     );
@@ -447,27 +449,52 @@ fn list_stays_complete_and_separates_namesakes() {
 
 #[test]
 fn recognises_list_columns_in_any_language() {
-    for list in ["french.csv", "finnish.csv"] {
+    // The French list mixes Windows-1252 and UTF-8, so no encoding is right for all its letters.
+    for (list, name) in [("french.csv", "Peña ZoÃ«"), ("finnish.csv", "Peña Zoë")] {
         let [row] = &objects("task.toml", &[list])[..] else {
             panic!("{list} has one student");
         };
         assert_eq!(
             [&row["name"], &row["number"], &row["email"]],
-            ["Peña Zoë", "s123456", "zoe@uni.example"]
+            [name, "s123456", "zoe@uni.example"]
         );
         assert_eq!(row["problems"], json!([]));
-        let is_told = text(&grade("task.toml", &[list]).stderr)
-            .contains(":2: one byte is not valid UTF-8. Flotilla read it as `ñ`");
+        let is_told = text(&grade("task.toml", &[list]).stderr).contains("If a name looks wrong");
         assert_eq!(is_told, list == "french.csv");
     }
 }
 
 #[test]
-fn list_keeps_its_encoding() {
+fn completed_list_is_utf_8_with_a_mark() {
     assert_eq!(
-        completed("windows.csv"),
-        b"Nome;Link;met;five-seconds;problems\r\nJo\xe3o \x96 5 \x80;;0;;The submission contains no link.\r\n"
+        text(&completed("windows.csv")),
+        "\u{feff}Nome;Link;met;five-seconds;problems\r\nJoão – 5 €;;0;;The submission contains no link.\r\n"
     );
+}
+
+#[test]
+fn list_gives_the_same_results_in_each_encoding() {
+    let folder = tempfile::tempdir().expect("it can be made");
+    for (assignment, list, encoding) in [
+        ("task.toml", "unicode.txt", UTF_16LE),
+        ("task.toml", "excel.csv", WINDOWS_1252),
+        ("task.toml", "windows.csv", WINDOWS_1252),
+        ("majorities.toml", "../traps/class-gbk.csv", GBK),
+    ] {
+        let original = fs::read(Path::new(HANDED_IN).join(list)).expect("it is there");
+        let (converted, _, has_errors) = encoding.decode(&original);
+        assert!(!has_errors && str::from_utf8(&original).is_err(), "{list}");
+
+        let path = folder.path().join("list.csv");
+        let [found, wanted] = [&original[..], converted.as_bytes()].map(|bytes| {
+            fs::write(&path, bytes).expect("it can be written");
+            let path = path.to_str().expect("it is text");
+            let completed = grade(assignment, &[path, "--list", "-"]).stdout;
+            (objects(assignment, &[path]), text(&completed))
+        });
+        assert!(!wanted.0.is_empty(), "{list}");
+        assert_eq!(found, wanted, "{list}");
+    }
 }
 
 #[test]
@@ -591,27 +618,20 @@ fn trap_file(name: &str) -> Vec<u8> {
 }
 
 #[test]
-fn ordinary_list_keeps_every_byte() {
-    for (assignment, list) in [
-        ("task.toml", "roster2.csv"),
-        ("majorities.toml", "class-gbk.csv"),
+fn ordinary_list_keeps_every_cell() {
+    for (assignment, list, encoding) in [
+        ("task.toml", "roster2.csv", UTF_8),
+        ("majorities.toml", "class-gbk.csv", GBK),
     ] {
         let (_, written, told) = trap(assignment, &format!("{list} --points 10 --list -"));
         assert!(told.contains("none of its cells changes"), "{told}");
-        assert_eq!(
-            told.contains("cannot read its names"),
-            list == "class-gbk.csv"
-        );
-        let original = trap_file(list);
-        let [before, after] =
-            [&original, &written].map(|it| Vec::from_iter(it.split(|&byte| byte == b'\n')));
-        assert_eq!(before.len(), after.len());
-        for (before, after) in before.iter().zip(after) {
-            assert!(
-                after.starts_with(before.trim_ascii_end()),
-                "{}",
-                text(after)
-            );
+        assert_eq!(told.contains("has read it as GBK"), encoding == GBK);
+
+        let original = format!("\u{feff}{}", encoding.decode(&trap_file(list)).0);
+        let written = text(&written);
+        assert_eq!(original.lines().count(), written.lines().count());
+        for (before, after) in original.lines().zip(written.lines()) {
+            assert!(after.starts_with(before), "{after}");
         }
     }
 }
@@ -682,7 +702,10 @@ fn lecturer_chooses_column_of_canvas() {
     }
     let (_, written, told) = run("--points 7.5 --column 4711");
     let gradebook = text(&trap_file("canvas-gradebook.csv"));
-    assert_eq!(text(&written), gradebook.replace("Sec 1,", "Sec 1,7.5"));
+    assert_eq!(
+        text(&written),
+        format!("\u{feff}{}", gradebook.replace("Sec 1,", "Sec 1,7.5"))
+    );
     for fact in [
         "“Week 3 (4711)”",
         "One of the new grades has a warning",

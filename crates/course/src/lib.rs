@@ -44,15 +44,16 @@ mod students_copy;
 
 pub use answers::{AnswerRun, AnswerTopic, ShortAnswer};
 pub use attack::{AttackOutcome, PlayedAttack, ProofPremise, attack_wording, play_attack};
-pub use check::seeds_to_check;
-pub use check::{check, right_answers};
+pub use check::{check, right_answers, seeds_to_check};
 pub use condition::{condition_text, fact_text};
 pub use departure::Departure;
 pub use figures::{FIGURES, Figure, FigureMoment};
 pub use grade::{Answered, Graded, grade, grade_link};
 pub use lab_notes::{KeptMoment, LabNotes};
-pub use order::{ADDED_CARDS, CHALLENGES, CHOSEN_LESSONS, RULE_CHALLENGES, all_lessons};
-pub use order::{COURSE, CourseLesson, PATH, TOUR, lesson_about, replacement};
+pub use order::{
+    ADDED_CARDS, CHALLENGES, CHOSEN_LESSONS, COURSE, CourseLesson, PATH, RULE_CHALLENGES, TOUR,
+    all_lessons, lesson_about, replacement,
+};
 pub use outline::{FigurePart, Illustration, OutlineContent, OutlineItem};
 pub use play::{
     OpenCard, SettledQuestion, achieved, feedback, open, play_what_if, reached, settle, solve,
@@ -60,8 +61,7 @@ pub use play::{
 pub use puzzle::{RivalLog, TwoGroups};
 pub use question_sets::{QUESTION_SETS, QuestionSet, ServerQuestion};
 pub use recap::{CardMoment, RecapPoint, Recaps};
-pub use search::{Keywords, Query};
-pub use search::{SearchHit, SearchIndex};
+pub use search::{Keywords, Query, SearchHit, SearchIndex};
 pub use sections::{CHAPTERS, ChapterSection, CourseChapter};
 pub use series::LessonSeries;
 pub use shuffle::reseed;

@@ -5,8 +5,7 @@ use std::fmt::Display;
 
 use flotilla_raft::{AppendResult, Body, LogIndex, NodeId, NodeSet, Term, VoteRefusal};
 use flotilla_simulator::explain::observed::Count;
-use flotilla_simulator::explain::wording::Say;
-use flotilla_simulator::explain::wording::{Needed, ServerGroup};
+use flotilla_simulator::explain::wording::{Needed, Say, ServerGroup};
 use flotilla_text::i18n::{Lang, Translated, say, text};
 
 use crate::changes::VariableChange;

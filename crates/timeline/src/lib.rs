@@ -71,8 +71,7 @@ pub mod spacetime;
 mod tempo;
 mod timelines;
 
-pub use branch::LabSender;
-pub use branch::{Branch, BranchId, ForkPoint, TakenStep};
+pub use branch::{Branch, BranchId, ForkPoint, LabSender, TakenStep};
 pub use checkpoints::Granularity;
 pub use episodes::Episode;
 pub use incidents::{Incident, IncidentKind, MemberChange, ServerFault};

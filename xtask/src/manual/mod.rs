@@ -30,7 +30,12 @@ use crate::site::{list, with_program_size};
 use crate::translations::locales;
 
 /// The documents outside `docs` that its pages link to.
-const OUTSIDE_DOCS: [&str; 4] = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "PERFORMANCE.md"];
+const OUTSIDE_DOCS: [&str; 4] = [
+    "ARCHITECTURE.md",
+    "CHANGELOG.md",
+    "CONTRIBUTING.md",
+    "PERFORMANCE.md",
+];
 const START: &str = "docs/index.md";
 const STYLES: [&str; 10] = [
     "fonts.css",

@@ -19,9 +19,8 @@ use flotilla_app::slides::SlideMsg;
 use flotilla_app::stepper::CaptionPhase;
 use flotilla_course::{FIGURES, Figure, SearchIndex};
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::RuleSwitch::{With, Without};
-use flotilla_simulator::scenario::{Verb, all_hold, parse};
+use flotilla_simulator::scenario::{FigureScript, Verb, all_hold, parse};
 use flotilla_text::i18n::Lang;
 
 use crate::browser::{Tab, project_file};

@@ -178,7 +178,7 @@ fn canvas_gets_the_total_and_no_further_column() {
     type_into(&mut tab, MarkField::Comment, &[0], "Good.");
     assert_eq!(
         saved(&mut tab, Some(0)),
-        gradebook.replace("A,\n", "A,8.5\n")
+        format!("\u{feff}{}", gradebook.replace("A,\n", "A,8.5\n"))
     );
 
     let later = gradebook

@@ -443,9 +443,7 @@ fn stored_work_can_be_handed_in() {
 #[test]
 fn experiments_go_on_at_their_step() {
     for visit in visits_with("in_experiment") {
-        let mut tab = open(&visit);
-        identify(&mut tab, Some(text(&visit["hands_in"]["student"])));
-        assert_shows(&tab, &visit["in_experiment"], &visit);
+        assert_shows(&open(&visit), &visit["in_experiment"], &visit);
     }
 }
 

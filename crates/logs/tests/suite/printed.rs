@@ -153,7 +153,10 @@ fn last_entries_decide_who_can_win() {
         assert_eq!(logs.partial(), logs.servers());
         assert_eq!(logs.electable(), test_support::set(&[2, 3]), "{rows:?}");
     }
-    assert_eq!(read("S1: last term 1, last index 100001"), "BadLastEntry");
+    assert_eq!(
+        read("S1: last term 1, last index 100001"),
+        "LastIndexTooHigh"
+    );
 }
 
 #[test]

@@ -28,8 +28,9 @@ use count::Count;
 pub use detail::Detail;
 pub use exemption::LivenessExemption;
 pub use guarantee::Guarantee;
-pub use linearizability::{ClientHistory, Contradiction, Linearizability, NotLinearizable};
-pub use linearizability::{Disproof, Precedence};
+pub use linearizability::{
+    ClientHistory, Contradiction, Disproof, Linearizability, NotLinearizable, Precedence,
+};
 pub(crate) use liveness::failed_trial;
 pub(crate) use logs::keepers;
 pub use monitor::Monitor;

@@ -24,12 +24,10 @@ pub use expect::all_hold;
 pub use figure::{DecisionKind, FigureChart, FigureLook, FigureQuestion, FigureRuns, FigureScript};
 pub use format::{
     Error, LectureScript, MAX_CAPTION_CHARS, MAX_DURATION, MAX_ERRORS, MAX_FILE_BYTES,
-    MAX_LECTURE_RUNS, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, MAX_STEPS, MAX_STOPS, MAX_TEXT_BYTES,
-    MAX_TITLE_CHARS, MAX_VALUE_CHARS, MAX_VOTERS, Panel, RunScript, StopScript, VerbKey, decimal,
-    duration, is_lecture, parse, verb_name, write,
-};
-pub use format::{
-    MAX_RUN_BRANCHES, RawTable, RawValue, change_named, is_figure, probability, quoted,
+    MAX_LECTURE_RUNS, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, MAX_RUN_BRANCHES, MAX_STEPS, MAX_STOPS,
+    MAX_TEXT_BYTES, MAX_TITLE_CHARS, MAX_VALUE_CHARS, MAX_VOTERS, Panel, RawTable, RawValue,
+    RunScript, StopScript, VerbKey, change_named, decimal, duration, is_figure, is_lecture, parse,
+    probability, quoted, verb_name, write,
 };
 pub use recorded::RecordedCluster;
 pub use recount::RecountNote;

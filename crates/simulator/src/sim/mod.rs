@@ -54,8 +54,7 @@ pub use event::{
     EventId, Happening, LossCause, MessageHead, MessageSummary, NetworkConditions, OperationStep,
     SnapshotHead,
 };
-pub use facts::EventKind;
-pub use facts::{Aspect, Importance, Site};
+pub use facts::{Aspect, EventKind, Importance, Site};
 pub use host::Host;
 pub use lab_clients::{
     CONNECT_TIMEOUT, ClientEvent, ClientFinding, ClientLetter, LabClient, RequestTrail,

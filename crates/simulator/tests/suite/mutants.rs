@@ -144,13 +144,13 @@ fn explains_waiting_caused_by_wrong_rule() {
             RuleChange::CommitNeedsAll,
             700,
             entry(2),
-            "This entry is uncommitted. The leader, S1, knows that the entry is stored on 2 of 3 servers, but needs 3 (§5.3). S3 is down.",
+            "This entry is uncommitted. The leader, S1, knows that the entry is stored on 2 of 3 servers, but needs 3 (§5.3). The request of S1 to S3 found its receiver down. S3 is down.",
         ),
         (
             RuleChange::CommitStopsAtPriorTerm,
             400,
             entry(3),
-            "This entry is committed, but no server knows that yet (§5.4.2). The leader, S1, knows that the entry is stored on 3 of 3 servers. But S1 stops at entry 1, which is from the earlier term 1, and checks no later entry (§5.4.2).",
+            "This entry is committed, but no server knows that yet (§5.4.2). S1, S2 and S3 stored entry 3, but no leader counted enough copies. The leader, S1, knows that the entry is stored on 3 of 3 servers. But S1 stops at entry 1, which is from the earlier term 1, and checks no later entry (§5.4.2).",
         ),
         (
             RuleChange::LearnerRefusesVote,

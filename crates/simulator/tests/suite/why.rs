@@ -92,7 +92,7 @@ fn until(run: &mut Run, subject: Subject, is_such: impl Fn(&Explanation) -> bool
 fn explains_no_leader_without_majority() {
     let mut run = steps("[[step]]\nat = \"1s\"\ncrash = [\"S1\", \"S2\", \"S3\"]");
     run.run_to(at_millis(1_500));
-    let sentence = "The latest term has no active leader. Only 2 of 5 servers can take part in an election, but a candidate needs votes from 3 (§5.2).";
+    let sentence = "There is no leader. Only 2 of 5 servers can take part in an election, but a candidate needs votes from 3 (§5.2). S1, S2 and S3 are down.";
     says(&run, Subject::Leader, sentence);
     says(
         &run,
@@ -109,7 +109,7 @@ fn explains_partition_into_minorities() {
          partition = [[\"S1\", \"S2\"], [\"S3\", \"S4\"], [\"S5\"]]",
     );
     run.run_to(at_millis(3_000));
-    let sentence = "The latest term has no active leader. No server can get replies from a majority (§5.2). S1 comes closest: it can count on at most 2 of 5 servers, but needs 3.";
+    let sentence = "There is no leader. No server can get replies from a majority (§5.2). S1 comes closest: it can count on at most 2 of 5 servers, but needs 3. S1 cannot exchange messages with S3, S4 and S5.";
     says(&run, Subject::Leader, sentence);
 }
 
@@ -121,7 +121,7 @@ fn open_votes_are_not_called_split() {
     let said = click(&run, Subject::Leader).expect("there is an answer");
     is_said_in_every_language(&said);
     let said = said.to_string();
-    let expected = "The latest term has no active leader. Several servers are trying to win term 1 (§5.2). \
+    let expected = "There is no leader yet. Several servers are trying to win term 1 (§5.2). \
                     S1 has votes from 1 of 5 servers and needs 3. S2 has votes from 1 of 5 servers and needs 3.";
     assert!(said.starts_with(expected), "{said}");
     run.run_to(at_millis(100));
@@ -137,7 +137,7 @@ fn split_vote_lists_each_count() {
     });
     assert!(
         split.starts_with(
-            "The latest term has no active leader. The vote in term 1 is split (§5.2). S1 has votes from 2 of 4 servers and needs 3. S3 has votes from 2 of 4 servers and needs 3."
+            "There is no leader. The vote in term 1 is split (§5.2). S1 has votes from 2 of 4 servers and needs 3. S3 has votes from 2 of 4 servers and needs 3."
         ),
         "{split}"
     );
@@ -217,7 +217,8 @@ fn leader_names_voters_and_its_isolation() {
     let said = run.answer(Subject::Leader).say(Lang::English);
     let deciding = "S1 is the leader of term 1 (§5.2). S1 had the votes of 3 of 5 servers (";
     assert!(said.starts_with(deciding), "{said}");
-    assert_eq!(leads.election.map(|won| won.votes.nodes().len()), Some(5));
+    let won = leads.election.expect("it was seen");
+    assert_eq!((won.votes.nodes().len(), won.voters.len()), (3, 5));
     assert!(leads.reach.is_quorum());
     run.run_to(at_millis(1_050));
     let why = click(&run, Subject::Node(s(1)))
@@ -225,11 +226,11 @@ fn leader_names_voters_and_its_isolation() {
         .to_string();
     assert!(
         why.ends_with(
-            " S1 can get replies from only 1 of 5 servers, itself included, but needs 3 to commit an entry. By Raft's rules, it remains leader until it hears of a later term."
+            " S1 can get replies from only 1 of 5 servers, itself included, but needs 3 to commit an entry. S1 cannot exchange messages with S2, S3, S4 and S5. By Raft's rules, it remains leader until it hears of a later term."
         ),
         "{why}"
     );
-    let waits = "This entry is uncommitted. The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 (§5.3). No reply can come from S2, S3, S4 and S5.";
+    let waits = "This entry is uncommitted. The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 (§5.3). The requests of S1 to S2, S3, S4 and S5 met cut links. S1 cannot exchange messages with S2, S3, S4 and S5.";
     says(&run, entry(s(1), 2), waits);
     let operation = format!("The operation is waiting at S1 for entry 2. {waits}");
     says(&run, Subject::Operation(1), &operation);
@@ -249,7 +250,7 @@ fn explains_overwritten_entry_of_earlier_term() {
     says(
         &run,
         entry(s(1), 2),
-        "This entry is uncommitted. It is from term 2 and is stored on 3 of 5 servers. S1, the leader of term 4, does not commit an entry from an earlier term by counting replicas (§5.4.2). S1 can commit this entry indirectly, by committing its own entry 3, which it knows to be stored on 1 of 5 servers. S5 is down. No reply can come from S4. The leader is still waiting for acknowledgements from S2 and S3.",
+        "This entry is uncommitted. It is from term 2 and is stored on 3 of 5 servers. S1, the leader of term 4, does not commit an entry from an earlier term by counting replicas (§5.4.2). S1 can commit this entry indirectly, by committing its own entry 3, which it knows to be stored on 1 of 5 servers. The requests of S1 to S2 and S3 are on their way.",
     );
     // S5 is down, and has a different entry at that index.
     says(
@@ -575,17 +576,17 @@ fn blames_elections_slower_than_timeout() {
         (
             "nodes = 3\n[disk]\nsync = \"310ms\"",
             8_000,
-            "The latest term has no active leader. The disks are too slow. An election takes two disk writes of 310 ms each and two messages of 10 ms–15 ms each, but the election timeout is only 150 ms–300 ms (§5.6). Since ",
+            "There is no leader. The disks are too slow. An election takes two disk writes of 310 ms each and two messages of 10 ms–15 ms each, but the election timeout is only 150 ms–300 ms (§5.6). Since ",
         ),
         (
             "[raft]\nelection_timeout = \"1s..2s\"\npre_vote = true\n[disk]\nsync = \"1900ms\"",
             30_000,
-            "The latest term has no active leader. The disks are too slow.",
+            "There is no leader. The disks are too slow.",
         ),
         (
             "[raft]\npre_vote = true\n[network]\nlatency = \"160ms\"",
             8_000,
-            "The latest term has no active leader. The election timeouts are too short.",
+            "There is no leader. The election timeouts are too short.",
         ),
     ] {
         let said = leaderless(config, until);
@@ -605,7 +606,7 @@ fn blames_elections_slower_than_timeout() {
 #[test]
 fn instant_disks_are_not_called_slow() {
     let mut run = steps(
-        "nodes = 3\n[disk]\nsync = \"310ms\"\n[[step]]\nat = \"8s\"\nnode = { node = \"all\", sync = \"0ms\" }",
+        "nodes = 3\n[disk]\nsync = \"310ms\"\n[[step]]\nat = \"8s\"\nnode = { id = \"all\", sync = \"0ms\" }",
     );
     let says_slow = |run: &Run| {
         run.answer(Subject::Leader)
@@ -621,7 +622,7 @@ fn instant_disks_are_not_called_slow() {
     assert!(
         matches!(
             state,
-            Explanation::Leader(LeaderWhy::Missing(_, ElectionWhy::OutOfTime { .. }))
+            Explanation::Leader(LeaderWhy::Missing(_, ElectionWhy::Campaign(_)))
         ),
         "{state:?}"
     );
@@ -1591,7 +1592,7 @@ crash = "S2"
             node: s(3),
             index: LogIndex(2),
         },
-        "This entry is committed, but no server knows that yet (§5.4.2). Only a leader can find that out. The latest term has no active leader. No server can get replies from a majority (§5.2). S1 comes closest: it can count on at most 1 of 3 servers, but needs 2.",
+        "This entry is committed, but no server knows that yet (§5.4.2). S2 and S3 stored entry 2, but no leader counted enough copies. Only a leader can find that out. S1 still leads term 1, but no server leads a later term. No server can get replies from a majority (§5.2). S1 comes closest: it can count on at most 1 of 3 servers, but needs 2. S2 is down. S1 cannot exchange messages with S3.",
     );
 }
 
@@ -1653,7 +1654,7 @@ fn explains_unanswered_read() {
     };
     assert_eq!(
         read("", "1ms"),
-        "The client does not know the outcome of this operation. The only attempt timed out. S1 could not serve the read, because no majority had confirmed its leadership (dissertation §6.4)."
+        "The client does not know the outcome of this operation. The only attempt timed out. S1 could not serve the read, because no majority had confirmed its leadership (dissertation §6.4). S1 was cut off from all other servers."
     );
     let lease = read("[raft]\nreads = \"lease\"", "400ms");
     assert!(
@@ -1662,7 +1663,7 @@ fn explains_unanswered_read() {
     );
     let deposed = read("[raft]\ncheck_quorum = true", "1ms");
     assert!(
-        deposed.ends_with("stepped down, and replied that it could not confirm it (§8)."),
+        deposed.ends_with("stepped down, and replied that it could not confirm it (§8). S1 was cut off from all other servers."),
         "{deposed}"
     );
 }
@@ -1690,7 +1691,7 @@ fn explains_permanently_split_votes() {
     for until in [100, 3_010] {
         assert_eq!(
             leaderless(same, until),
-            "The latest term has no active leader. All running voters have an election timeout of 150 ms and time out at the same moment. In every term each of them votes for itself, so the vote is always split (§5.2)."
+            "There is no leader. All running voters have an election timeout of 150 ms and time out at the same moment. In every term each of them votes for itself, so the vote is always split (§5.2)."
         );
     }
     leaderless("", 100);
@@ -1706,7 +1707,7 @@ fn crashed_new_member_blocks_change() {
     run.run_to(at_millis(3_000));
     let said = told(&run, Subject::Node(s(1)));
     let expected = "until S4 has caught up to entry 2. No voter is added before then (dissertation \
-                    §4.2.1). S4 is down.";
+                    §4.2.1). The request of S1 to S4 found its receiver down. S4 is down.";
     assert!(said.ends_with(expected), "{said}");
 }
 
@@ -1799,7 +1800,7 @@ node = [{ id = "S1", log = [1] }, { id = "S2", log = [1] }, { id = "S3", log = [
 step = [{ at = "1ms", timeout = "S1" }, { at = "22ms", isolate = "S1" }]"#,
     );
     run.run_to(at_millis(100));
-    let sentence = "This entry is committed, but no server knows that yet (§5.4.2). The leader, S1, counts replicas only for entries from term 2, its current term (§5.4.2). No reply can come from S2 and S3.";
+    let sentence = "This entry is committed, but no server knows that yet (§5.4.2). S1, S2 and S3 stored entry 1, but no leader counted enough copies. The leader, S1, counts replicas only for entries from term 2, its current term (§5.4.2). The requests of S1 to S2 and S3 met cut links. S1 cannot exchange messages with S2 and S3.";
     says(&run, entry(s(1), 1), sentence);
     let why = click(&run, entry(s(1), 1)).expect("it is there");
     assert_eq!(why.state.outlook(), Some(&Outlook::Safe));
@@ -1836,7 +1837,9 @@ step = [
     says(
         &run,
         Subject::Operation(2),
-        &format!("The client got the reply from S1 after {millis} ms (§8)."),
+        &format!(
+            "A majority had confirmed the leader after the read arrived, and S1 had applied every write that was saved before the read began. The client got the reply from S1 after {millis} ms (§8)."
+        ),
     );
 }
 
@@ -1862,13 +1865,13 @@ fn explains_abandoned_membership_change() {
 }
 
 #[test]
-fn library_does_not_deny_a_paused_leader() {
+fn answer_does_not_deny_a_paused_leader() {
     let mut run = steps("step = [{ timeout = 'S1' }, { at = '100ms', pause = 'S1' }]");
     run.run_to(at_millis(110));
 
     let said = click(&run, Subject::Leader).unwrap().to_string();
     assert!(
-        said.starts_with("The latest term has no active leader."),
+        said.starts_with("S1 still leads term 1, but no server leads a later term. S1 is paused."),
         "{said}"
     );
 }

@@ -37,8 +37,7 @@ pub use limits::{
     MAX_TEXT_BYTES, MAX_UNDER_WAY,
 };
 pub use presentation::{Presentation, Stop};
-pub use view::PREPARED_LINE;
-pub use view::student_name;
+pub use view::{PREPARED_LINE, student_name};
 
 use crate::Moment;
 

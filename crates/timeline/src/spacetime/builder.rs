@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_simulator::explain::wording::Say;
-use flotilla_simulator::explain::wording::{HostEvent, briefly_by_host, event_line, leg_words};
+use flotilla_simulator::explain::wording::{
+    HostEvent, Say, briefly_by_host, event_line, leg_words,
+};
 use flotilla_simulator::sim::{
     ClientEvent, Flight, Happening, Host, Leg, LegLoad, LossCause, MessageHead, MessageSummary,
     World,

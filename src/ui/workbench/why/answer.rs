@@ -8,8 +8,7 @@ use flotilla_app::session::{DecisionView, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_decision::RuleCheck;
 use flotilla_simulator::explain::answer::{Cause, Reasoning};
-use flotilla_simulator::explain::wording::Principle;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_simulator::explain::wording::{Principle, Rounded};
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;
 

@@ -2,11 +2,10 @@
 
 use flotilla_raft::{NodeId, NodeSet, Refusal, RequestWait, Time};
 
-use super::blame;
 use super::description::{Description, awaited_no_op, first_own_entry};
 use super::reasoner::Reasoner;
 use super::silence::{self, ended_reign};
-use super::{damage, elections, lab_clients, lag, logs};
+use super::{blame, damage, elections, lab_clients, lag, logs};
 use crate::explain::facts::{
     BlamedFaults, EntryStanding, MessageRoute, has_lost_result, is_between_servers,
     overlapping_write, reach,

@@ -4,8 +4,7 @@ use flotilla_raft::{LogIndex, NodeId, NodeSet, Role, Rule, Term, Time, VoteRefus
 
 use super::reasoner::Reasoner;
 use super::silence::{self, candidacy, earlier_candidacy, ended_reign, vacancy};
-use super::{Description, blame, members};
-use super::{damage, lag, logs};
+use super::{Description, blame, damage, lag, logs, members};
 use crate::explain::facts::{
     BlamedFaults, ElectionStanding, Leaders, MessageRoute, MissingVotesCause, NoWinnerCause,
     RefusalGround, best_team, dividing_faults, hopeless_wait, is_stranded, missed_voters,

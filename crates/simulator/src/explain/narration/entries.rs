@@ -10,9 +10,8 @@ use crate::explain::facts::{
 };
 use crate::explain::observed::majority::configuration_of_commit;
 use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
-use crate::explain::wording::short_form;
 pub(super) use crate::explain::wording::shortened;
-use crate::explain::wording::{EntryName, InWords, Line, ServerGroup, TheClient};
+use crate::explain::wording::{EntryName, InWords, Line, ServerGroup, TheClient, short_form};
 use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, OperationRecord, Server, Unwritten, World,

@@ -4,9 +4,8 @@ use flotilla_raft::{LogIndex, NextCommit, Node, NodeId, NodeSet, RuleChange, Ter
 
 use super::elections::leader_why;
 use super::{Lapse, LeaderWhy, Outlook};
-use crate::explain::facts::is_committed;
 use crate::explain::facts::marks::{committed_term, current_leader};
-use crate::explain::facts::{PresentFault, holders, running_leader, with_lookalikes};
+use crate::explain::facts::{PresentFault, holders, is_committed, running_leader, with_lookalikes};
 use crate::explain::observed::{Commit, Count, Removal, Witness, dry_run};
 use crate::sim::kv::SharedCommand;
 use crate::sim::{Server, World};

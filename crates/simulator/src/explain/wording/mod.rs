@@ -41,14 +41,12 @@ pub(crate) use event_log::{timeout_chosen, timer_left};
 use flotilla_raft::{Configuration, NodeSet};
 use flotilla_text::i18n::{Lang, list_with_and, say};
 pub(crate) use happenings::percent;
-pub use hosts::briefly_by_host;
-pub use hosts::{HostEvent, by_host};
+pub use hosts::{HostEvent, briefly_by_host, by_host};
 pub use lapse::Lapse;
 pub use line::{Line, Topic};
 pub use numbers::ServerGroup;
-pub use operations::short_form;
 pub(crate) use operations::{client_name, quoted, shortened};
-pub use operations::{leg_words, on_one_line};
+pub use operations::{leg_words, on_one_line, short_form};
 pub use placeholders::{
     Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share,
     TheClient, Voters,

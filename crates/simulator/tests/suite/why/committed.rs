@@ -64,7 +64,7 @@ fn entry_is_committed_before_any_server_knows() {
     assert_eq!(run.witness().committed_index(), LogIndex(2));
     assert_eq!(
         told(&run, entry(s(1), 2)),
-        "This entry is committed, but no server knows that yet (§5.4.2). The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 (§5.3). No reply can come from S2, S3, S4 and S5."
+        "This entry is committed, but no server knows that yet (§5.4.2). S1, S2, S3, S4 and S5 stored entry 2, but no leader counted enough copies. The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 (§5.3). The replies from S2, S3, S4 and S5 met cut links. No message gets through on the links from S2, S3, S4 and S5 to S1."
     );
 }
 

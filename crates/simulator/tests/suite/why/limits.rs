@@ -80,10 +80,7 @@ fn names_follower_behind_slow_links() {
         if run.world().leader().is_none() {
             leaderless += 1;
             let said = told(&run, Subject::Leader);
-            assert_says(
-                &said,
-                "The latest term has no active leader. S3 keeps deposing the leaders",
-            );
+            assert_says(&said, "There is no leader. S3 keeps deposing the leaders");
             assert_says(&said, "PreVote prevents this");
             assert_says(&said, "The links of S3 to S1 and S2 are too slow");
         }
@@ -102,11 +99,11 @@ fn names_slow_link_or_disk_that_every_majority_needs() {
     for (text, cause) in [
         (
             "step = [{ crash = 'S2' }, { link = { between = ['S3', 'S1'], latency = '400ms' } }]",
-            "The link between S1 and S3 is too slow",
+            "A message takes 400 ms on the link of S1 with S3. So S1 could have to wait 800 ms or more for a reply",
         ),
         (
             "node = [{ id = 'S3', sync = '400ms' }]\nstep = [{ crash = 'S2' }]",
-            "The disk of S3 is too slow",
+            "A write to the disk of S3 takes 400 ms. So S1 could have to wait 420 ms or more for a reply",
         ),
     ] {
         assert_says(&told(&three_servers(text, 4_000), Subject::Leader), cause);

@@ -823,6 +823,8 @@ fn history_is_bounded_and_favours_shown_branch() {
         perform(&mut timeline, &Act::Play(300_000));
     }
     assert_eq!(timeline.branches().len(), 20);
+    // A frame weighs the checkpoints before it plays.
+    timeline.play(timeline.moment().at, 1, &mut |_| {});
     // Checkpoints are weighed every 32 segments, so that many more may exist in between.
     assert!(
         timeline.weight() <= weight + 33 * 600,
