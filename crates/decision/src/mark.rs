@@ -164,7 +164,7 @@ impl DecisionMark {
 }
 
 impl Decision {
-    /// The mark of [`Self::check_for`].
+    /// The mark of `check_for`.
     pub fn mark_for(&self, question: Option<&WhyQuestion>) -> Option<DecisionMark> {
         let check = self.check_for(question)?;
         if Some(check) == self.deciding() {

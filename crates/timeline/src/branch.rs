@@ -352,7 +352,7 @@ impl Branch {
         }
     }
 
-    /// The scenario to save as a file. If the branch [goes on](Branch::goes_on), the scenario lasts
+    /// The scenario to save as a file. If the branch goes on, the scenario lasts
     /// as long as the branch has been simulated.
     pub fn saved(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.script);

@@ -459,7 +459,7 @@ fn forecast_comes_true() {
         let mut changed = copy(&session);
         let node = grabbed.into();
         let choice = Verb::Timer { node, lasts };
-        changed.improvise(choice.into()).unwrap();
+        changed.improvise(choice).unwrap();
         let conclusion = session.timers(true).grip.unwrap().conclusion;
         let run = ContinuedRun::new(changed, foreseen.until);
         checked.extend(run.check(&foreseen, conclusion, seed));

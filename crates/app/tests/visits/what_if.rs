@@ -121,7 +121,7 @@ fn impossible_timer_step_gives_its_exact_reason() {
     let mut tab = lab_after([
         Verb::ManualTimeouts(true),
         Verb::ManualTimeouts(false),
-        timer.into(),
+        timer,
     ]);
     ask(&mut tab, RunChange::Without(1));
 

@@ -15,7 +15,7 @@ use super::words;
 
 type ColumnChoices = Vec<(ChoiceLabel, Vec<PlainLine>)>;
 /// The new lines of a table, or a question with the lines for each answer.
-type Arranged = Result<Vec<PlainLine>, (LogsProblem, ColumnChoices)>;
+type Arranged = Result<Vec<PlainLine>, (Box<LogsProblem>, ColumnChoices)>;
 
 /// Replaces a table by lines that have only names and logs.
 pub(super) fn arrange(
@@ -78,7 +78,7 @@ fn without_heading(grid: &Grid) -> Option<Arranged> {
                 (ChoiceLabel::OnlyLogColumn, logs(grid, &[log])),
                 (ChoiceLabel::Entries, grid.lines(&|cells| join(cells, " "))),
             ];
-            has_other_numbers.then_some(Err((LogsProblem::ExtraColumn, readings)))
+            has_other_numbers.then_some(Err((LogsProblem::ExtraColumn.into(), readings)))
         }
         _ => Some(Ok(grid.lines(&|cells| {
             cells[0].clone() + &entries(&mut cells[1..].iter())
@@ -120,7 +120,7 @@ fn with_heading(mut grid: Grid, notes: &mut Vec<ReadingNote>) -> Arranged {
         Ok(lines) => readings.push((ChoiceLabel::RowsAreServers, lines)),
         Err((_, others)) => readings.extend(others),
     }
-    Err((LogsProblem::RowsOrColumns, readings))
+    Err((LogsProblem::RowsOrColumns.into(), readings))
 }
 
 /// If the first column is a log, the indices are added.
@@ -179,7 +179,7 @@ fn by_rows(grid: &Grid, notes: &mut Vec<ReadingNote>) -> Arranged {
     note_others(grid, &numeric, notes);
     let headings = join(numeric.iter().map(|&at| &grid.heading[at]), ", ");
     Err((
-        LogsProblem::WhichColumn(quote(&headings)),
+        LogsProblem::WhichColumn(quote(&headings)).into(),
         readings(grid, &numeric),
     ))
 }
@@ -236,7 +236,7 @@ fn under_indices(grid: &Grid, indexed: &[usize], notes: &mut Vec<ReadingNote>) -
         (ChoiceLabel::LeaveOutOthers, lines(&indices, indexed)),
     ];
     let question = LogsProblem::WhichColumn(quote(&grid.heading[column]));
-    Err((question, readings))
+    Err((question.into(), readings))
 }
 
 /// Adds to each line what the table says on the beginning of its log, unless that is the same for all.

@@ -56,7 +56,15 @@ pub(super) fn check(table: &TypedTable) -> Result<(), ReadingError> {
     let [first, second] = lookalikes.quotes();
     let index = table.first_index + lookalikes.position as u64;
     let term = row.entries[lookalikes.position].numbers[0];
-    let question = LogsProblem::TwoCommands(one, first, other, second, index, term, further);
+    let question = LogsProblem::TwoCommands(
+        one.into(),
+        first.into(),
+        other.into(),
+        second.into(),
+        index,
+        term,
+        further,
+    );
     let choices = vec![only_terms.choice(ChoiceLabel::SameCommand)];
     Err(question.at(row.line).with_choices(choices))
 }

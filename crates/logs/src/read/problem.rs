@@ -185,7 +185,7 @@ catalogue! {
         HeadingHole: "This heading has an empty cell above some entries. Give each column its index: index 1 2 3.";
         MissingTerms: "These entries have no terms, and every answer depends on them.";
         /// `one` and `other` are servers, here and below.
-        TwoCommands(one: String, first: String, other: String, second: String, index: u64, term: u64, _further: Translated):
+        TwoCommands(one: Box<str>, first: Box<str>, other: Box<str>, second: Box<str>, index: u64, term: u64, _further: Translated):
             "At index {index}, {one} stores “{first}” and {other} stores “{second}”, both from term {term}. If these are different commands, the logs violate Log Matching and cannot occur. Do they mean the same?";
         TwoStarts(one: String, first: u64, other: String, second: u64):
             "The entries of {one} seem to begin at index {first}, and those of {other} at index {second}. Type every log from the same index. To see who can win, the end of each log is enough: “S1: last term 3, last index 25”.";

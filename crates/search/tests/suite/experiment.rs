@@ -127,7 +127,7 @@ fn client_stays_beside_the_isolated_leader_with_any_seed() {
                 value: "1".into(),
             },
         };
-        run.improvise(write.into()).expect("a client can write");
+        run.improvise(write).expect("a client can write");
 
         let general = Arc::new(for_any_seed(run.script()));
         for seed in 1..=30 {

@@ -62,7 +62,7 @@ impl ClientLab {
     fn request(&mut self, beside: NodeId, operation: Operation) -> u64 {
         self.act(Verb::RequestBeside {
             beside: beside.into(),
-            operation: operation,
+            operation,
         });
         self.world().operations().len() as u64
     }

@@ -70,7 +70,7 @@ impl fmt::Display for Click {
 /// Asserts the exact English answer.
 #[track_caller]
 fn says(run: &Run, subject: Subject, sentence: &str) {
-    let why = click(&run, subject).expect("there is such a thing");
+    let why = click(run, subject).expect("there is such a thing");
     assert_eq!(why.to_string(), sentence);
 }
 
@@ -78,7 +78,7 @@ fn says(run: &Run, subject: Subject, sentence: &str) {
 #[track_caller]
 fn until(run: &mut Run, subject: Subject, is_such: impl Fn(&Explanation) -> bool) -> String {
     loop {
-        if let Some(why) = click(&run, subject)
+        if let Some(why) = click(run, subject)
             && is_such(&why.state.answer)
         {
             return why.to_string();
@@ -1216,7 +1216,7 @@ fn missing_subject_has_no_explanation() {
 /// Asks about every subject, and checks each answer against the world.
 fn ask_everything(run: &Run, heard: &mut BTreeSet<String>) {
     every_subject(run, |subject| {
-        let why = click(&run, subject);
+        let why = click(run, subject);
         let why = why.unwrap_or_else(|| panic!("there is an answer about {subject:?}"));
         if heard.insert(why.to_string()) {
             is_said_in_every_language(&why);
@@ -1599,7 +1599,7 @@ crash = "S2"
 /// The English answer, after checking the other languages against it.
 #[track_caller]
 fn told(run: &Run, subject: Subject) -> String {
-    let why = click(&run, subject).expect("there is such a thing");
+    let why = click(run, subject).expect("there is such a thing");
     is_said_in_every_language(&why);
     why.to_string()
 }

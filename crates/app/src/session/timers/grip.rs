@@ -67,7 +67,7 @@ impl Timers {
                 let lasts = grip.draft.take()?;
                 let timer = playback.run().world().running_timeout(node).ok()?;
                 let node = node.into();
-                return (lasts != timer.length()).then(|| Verb::Timer { node, lasts });
+                return (lasts != timer.length()).then_some(Verb::Timer { node, lasts });
             }
         }
         None

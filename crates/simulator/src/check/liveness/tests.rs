@@ -175,7 +175,7 @@ fn skips_faults_outside_raft_guarantees() {
         ),
     ] {
         let world = led_by_s1(Policy::CORRECT, &[&steps]);
-        assert_eq!(judge(&world, true), Err(why.into()), "{steps:?}");
+        assert_eq!(judge(&world, true), Err(why), "{steps:?}");
     }
 }
 

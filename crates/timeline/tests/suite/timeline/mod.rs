@@ -136,7 +136,7 @@ enum Act {
     Heal,
     Isolate(u8),
     PauseTwo(u8),
-    BeforeLastAct,
+    BeforeAction,
     Show(usize),
     Discard(usize),
     Find(bool, u8),
@@ -158,7 +158,7 @@ fn act() -> impl Strategy<Value = Act> {
         1 => Just(Act::Heal),
         1 => (1..=5_u8).prop_map(Act::Isolate),
         2 => (1..=4_u8).prop_map(Act::PauseTwo),
-        2 => Just(Act::BeforeLastAct),
+        2 => Just(Act::BeforeAction),
         3 => (0..8_usize).prop_map(Act::Show),
         1 => (0..8_usize).prop_map(Act::Discard),
         3 => (any::<bool>(), 0..9_u8).prop_map(|(back, kind)| Act::Find(back, kind)),
@@ -213,7 +213,7 @@ fn go(timeline: &mut Timeline, act: &Act) {
             let both = [number, number + 1].map(s);
             verb(Verb::Pause(both.into_iter().collect()));
         }
-        Act::BeforeLastAct => seek_before_last_act(timeline),
+        Act::BeforeAction => seek_before_last_act(timeline),
         Act::Show(place) => timeline.show(id(place, timeline)),
         Act::Discard(place) => drop(timeline.discard(id(place, timeline))),
         Act::Find(back, kind) => {
@@ -521,7 +521,7 @@ fn end_is_judged_after_last_due_event() {
         Act::StepBack,
         Act::Step,
         Act::Heal,
-        Act::BeforeLastAct,
+        Act::BeforeAction,
     ] {
         perform(&mut timeline, &act);
         assert_is_as_straight(&timeline);

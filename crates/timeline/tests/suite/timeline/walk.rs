@@ -125,12 +125,10 @@ impl Target {
                 (false, events) => after_event(branch, now, events - 1),
                 (true, events) => after_event(branch, now, events),
             },
-            Act::BeforeLastAct => {
-                match (0..run.steps_taken()).rfind(|&step| is_act(branch, step)) {
-                    Some(step) => Self::Before(step),
-                    None => Self::Same,
-                }
-            }
+            Act::BeforeAction => match (0..run.steps_taken()).rfind(|&step| is_act(branch, step)) {
+                Some(step) => Self::Before(step),
+                None => Self::Same,
+            },
             Act::Show(place) => {
                 let branches = timeline.branches();
                 let other = &branches[place % branches.len()];
