@@ -473,6 +473,23 @@ fn completed_list_is_utf_8_with_a_mark() {
 }
 
 #[test]
+fn western_names_are_not_taken_for_central_european_ones() {
+    let folder = tempfile::tempdir().expect("it can be made");
+    let path = folder.path().join("list.csv");
+    for name in [
+        "Ureña David",
+        "Lucas Hélène",
+        "Bodin Anaïs",
+        "Sampaio Maitê",
+    ] {
+        let list = format!("Name;Link\r\n{name};\r\n");
+        fs::write(&path, WINDOWS_1252.encode(&list).0).expect("it can be written");
+        let rows = objects("task.toml", &[path.to_str().expect("it is text")]);
+        assert_eq!(rows[0]["name"], name);
+    }
+}
+
+#[test]
 fn list_gives_the_same_results_in_each_encoding() {
     let folder = tempfile::tempdir().expect("it can be made");
     for (assignment, list, encoding) in [

@@ -3,6 +3,10 @@
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use flotilla_text::util::encoding::{self, NOT_UTF_8};
 
+/// Makes the detector prefer Windows-1252 among the Latin encodings. Names alone often look Central European to it, and
+/// a lecturer's marks are tied to the names.
+const WESTERN_DOMAIN: &[u8] = b"fr";
+
 pub(super) struct HandedInText {
     pub text: String,
     /// The name of the encoding, if the file is not Unicode.
@@ -29,7 +33,7 @@ pub(super) fn decode(path: &str, bytes: &[u8]) -> Result<HandedInText, String> {
 
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, true);
-    let guess = detector.guess(None, Utf8Detection::Deny);
+    let guess = detector.guess(Some(WESTERN_DOMAIN), Utf8Detection::Deny);
     let (text, encoding, _) = guess.decode(bytes);
     // A byte order mark overrules the guess, so the file is damaged Unicode.
     if encoding != guess {
