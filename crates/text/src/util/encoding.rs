@@ -27,7 +27,7 @@ pub fn decode(bytes: &[u8]) -> Result<Decoded, &'static str> {
 }
 
 /// Tells how to get the text out of a file that people often choose by mistake.
-const fn other_format(bytes: &[u8]) -> Option<&'static str> {
+pub const fn other_format(bytes: &[u8]) -> Option<&'static str> {
     Some(match bytes {
         // gzip and Zstandard.
         [0x1f, 0x8b, ..] | [0x28, 0xb5, 0x2f, 0xfd, ..] => {

@@ -33,7 +33,8 @@ fn opposite(exercise: &Exercise) -> (Marks, usize) {
         }
         Marks::Possible(right) => (Marks::Possible(!right), 1),
         Marks::Reply { success, log } => {
-            let (success, log) = (!success, [log, vec![Term(1)]].concat());
+            let success = !success;
+            let log = [log, vec![Term(1)]].concat();
             (Marks::Reply { success, log }, 2)
         }
     }
