@@ -258,7 +258,7 @@ pub mod batch {
     }
 }
 
-/// What Raft guarantees.
+/// The properties that Raft guarantees.
 pub mod check {
     pub use flotilla_simulator::check::{Guarantee, Property};
 }
@@ -304,7 +304,7 @@ pub mod scenario {
     pub use flotilla_simulator::scenario::{Error, Failure, Run, Scenario, Selector, Verb, parse};
 }
 
-/// Runs as links.
+/// Packs a run into a link, and opens it again.
 pub mod share {
     pub use flotilla_timeline::share::{ShareError, SharedRun, decode, encode};
 }

@@ -5,7 +5,7 @@ use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 use flotilla_text::util::encoding::{NOT_UTF_8, other_format};
 
 /// Makes the detector prefer Windows-1252 among the Latin encodings. Names alone often look Central European to it, and
-/// a lecturer's marks are tied to the names.
+/// the marks for a link without a name are tied to the name in the list.
 const WESTERN_DOMAIN: &[u8] = b"fr";
 
 pub(super) struct HandedInText {
