@@ -45,11 +45,9 @@ pub enum InEffect {
 /// The leader whose entries or clients wait, because without a no-op it has no entry from its own term (§5.4.2, §8).
 pub fn leader_without_own_entry(world: &World) -> Option<NodeId> {
     let leader = world.server(world.leader()?)?;
-    let log = leader.log();
-    let lacks_entry = log.last_term() < leader.hard_state().current_term;
-    let is_awaited = leader.commit_index() < log.last_index() || world.tally().pending > 0;
+    let is_awaited = leader.commit_index() < leader.log().last_index() || world.tally().pending > 0;
     let follows_raft = world.config().raft.policy == Policy::default();
-    (lacks_entry && is_awaited && follows_raft).then_some(leader.id())
+    (leader.lacks_own_entry() && is_awaited && follows_raft).then_some(leader.id())
 }
 
 /// The step that puts the server [`FAR`] from all others.

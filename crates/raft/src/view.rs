@@ -78,6 +78,11 @@ impl<C: Clone> Node<C> {
         matches!(self.role, Role::Leader(_))
     }
 
+    /// `true` if the log has no entry from the current term. Such a leader can commit nothing yet (§5.4.2).
+    pub fn lacks_own_entry(&self) -> bool {
+        self.log().last_term() < self.current_term()
+    }
+
     /// The leader of the current term, as far as this node knows.
     pub const fn leader(&self) -> Option<NodeId> {
         self.state.leader_id

@@ -29,7 +29,7 @@ pub(crate) fn first_reset<'a>(server: &Server, world: &'a World) -> Option<&'a F
 pub(crate) fn fallen_sender(world: &World) -> Option<NodeId> {
     let is_fallen = |id| {
         let sender = world.server(id);
-        sender.is_some_and(|sender| !sender.is_up() || sender.is_paused())
+        sender.is_some_and(|sender| !sender.is_running())
     };
     let is_last = |flight: &Flight| {
         let message = flight.message();

@@ -541,6 +541,31 @@ fn retry_of_a_committed_write_has_a_filled_chip() {
 }
 
 #[test]
+fn command_in_a_card_has_the_colour_of_its_only_entry() {
+    let mut run = test_support::run(
+        "title = 'x=1 is written in two terms'
+        nodes = 3
+        step = [
+            { timeout = 'S1' },
+            { at = '1s', put = { key = 'x', value = '1' } },
+            { at = '2s', transfer = 'S2' },
+            { at = '3s', put = { key = 'x', value = '1' } },
+        ]",
+    );
+    let mut chips = Vec::new();
+    for millis in [900, 1_008, 1_900, 4_000] {
+        run.run_to(at_millis(millis));
+        let entry = SentenceEntry::of_command("x=1", run.world());
+        chips.push((entry.fate, entry.term.0));
+    }
+
+    let no_colour = (EntryFate::Requested, 0);
+    let stored = (EntryFate::Stored, 1);
+    let committed = (EntryFate::Committed, 1);
+    assert_eq!(chips, [no_colour, stored, committed, no_colour]);
+}
+
+#[test]
 fn retry_is_remembered_after_many_later_requests() {
     let session = pressed(&[CUT, WRITE]);
     for _ in 0..3 * REQUESTS_MAX {

@@ -43,7 +43,7 @@ impl Forecast {
         let running = Vec::from_iter(
             servers
                 .iter()
-                .filter(|server| server.is_up() && !server.is_paused()),
+                .filter(|server| server.is_running()),
         );
         let leaders = running.iter().filter(|server| server.is_leader());
         let mut questions = Vec::from_iter(next_leader(&running, lang));

@@ -84,7 +84,7 @@ fn without_name(verb: &Verb, named: NodeSet, world: &World) -> Option<Verb> {
         .servers()
         .iter()
         .filter(|server| !named.contains(server.id()));
-    let others_run = others.all(|server| server.is_up() && !server.is_paused());
+    let others_run = others.all(|server| server.is_running());
 
     let mut general = verb.clone();
     match general.target() {

@@ -10,7 +10,7 @@ use flotilla_text::util::invariant::invariant;
 
 use super::aim::Aim;
 use super::setting::{percent, pick};
-use super::verbs::{difference, ids, membership_change, runs};
+use super::verbs::{difference, ids, membership_change};
 
 /// The time for the first leader after a repair, and for the next one after it has gone, in longest election timeouts.
 const ELECTION_TIMEOUTS: u64 = 2;
@@ -135,7 +135,7 @@ impl Ending {
     /// Crashes or pauses the servers that still run, or cuts them off: each alone or all together.
     fn send_away(&mut self, run: &mut Run, away: NodeSet) {
         let world = run.world();
-        let Some(nodes) = those(world, |server| away.contains(server.id()) && runs(server)) else {
+        let Some(nodes) = those(world, |server| away.contains(server.id()) && server.is_running()) else {
             return;
         };
         let others = those(world, |server| !away.contains(server.id()));
@@ -202,7 +202,7 @@ mod tests {
             assert!(run.has_ended(), "seed {seed}");
             if run.monitor().liveness_exemption().is_none() {
                 let members = run.world().configuration().members();
-                let off = run.world().servers().iter().filter(|server| !runs(server));
+                let off = run.world().servers().iter().filter(|server| !server.is_running());
                 let off: NodeSet = off.map(Server::id).collect();
                 judged += 1;
                 with_members_off += usize::from(!off.intersection(members).is_empty());

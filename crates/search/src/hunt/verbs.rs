@@ -92,9 +92,9 @@ impl VerbSource {
                 Verb::Crash(of_those(random, Server::is_up)?)
             }
             VerbKey::Restart => Verb::Restart(of_those(random, |s| !s.is_up())?),
-            VerbKey::Pause if may_fail(world, random) => Verb::Pause(of_those(random, runs)?),
+            VerbKey::Pause if may_fail(world, random) => Verb::Pause(of_those(random, Server::is_running)?),
             VerbKey::Resume => Verb::Resume(of_those(random, Server::is_paused)?),
-            VerbKey::Timeout => Verb::Timeout(of_those(random, |s| runs(s) && !s.is_leader())?),
+            VerbKey::Timeout => Verb::Timeout(of_those(random, |s| s.is_running() && !s.is_leader())?),
             VerbKey::Transfer => {
                 let to = a_node(world, random, |s| s.is_up() && !s.is_leader())?;
                 Verb::Transfer(NodeSelector::Node(to))
@@ -206,10 +206,6 @@ pub(super) fn ids(world: &World) -> Vec<NodeId> {
     world.servers().iter().map(Server::id).collect()
 }
 
-pub(super) fn runs(server: &Server) -> bool {
-    server.is_up() && !server.is_paused()
-}
-
 /// Draws a node that fits, and prefers leaders and candidates.
 fn a_node(world: &World, random: &mut Stream, fits: fn(&Server) -> bool) -> Option<NodeId> {
     let fitting: Vec<&Server> = world.servers().iter().filter(|s| fits(s)).collect();
@@ -235,7 +231,7 @@ fn a_node(world: &World, random: &mut Stream, fits: fn(&Server) -> bool) -> Opti
 
 /// Rarely allows a failure that leaves no majority running.
 fn may_fail(world: &World, random: &mut Stream) -> bool {
-    let running = world.servers().iter().filter(|server| runs(server)).count();
+    let running = world.servers().iter().filter(|server| server.is_running()).count();
     world.configuration().majority() < running || percent(random, 15)
 }
 

@@ -48,7 +48,7 @@ impl Count {
 
         let last = node.log().last_index();
         // A leader never counts copies of an entry from an earlier term (§5.4.2).
-        let counts = last > node.commit_index() && node.log().last_term() == node.current_term();
+        let counts = last > node.commit_index() && !node.lacks_own_entry();
         counts.then(|| Self::by_leader(node, last))
     }
 

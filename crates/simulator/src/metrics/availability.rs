@@ -37,7 +37,7 @@ fn has_quorum(world: &World, leader: &Server) -> bool {
 
 /// `true` if the server can store the entries of a leader of `term`.
 fn can_store(server: &Server, term: Term) -> bool {
-    let runs = server.is_up() && !server.is_paused() && !server.disk_hangs();
+    let runs = server.is_running() && !server.disk_hangs();
     runs && server.hard_state().current_term <= term
 }
 

@@ -122,8 +122,7 @@ impl StandstillMeter {
 }
 
 fn has_own_entry_above(leader: &Server, committed: LogIndex) -> bool {
-    let log = leader.log();
-    log.last_index() > committed && log.last_term() == leader.hard_state().current_term
+    leader.log().last_index() > committed && !leader.lacks_own_entry()
 }
 
 /// The longest election timeout of any server.

@@ -153,7 +153,3 @@ fn is_follower(server: &Server) -> bool {
         *node.role() == flotilla_raft::Role::Follower && node.configuration().is_voter(node.id())
     })
 }
-
-pub(super) fn runs(server: &Server) -> bool {
-    server.is_up() && !server.is_paused()
-}

@@ -7,7 +7,7 @@ use flotilla_raft::{MembershipChange, NodeId, Span, Time};
 use flotilla_text::i18n::{Lang, list, say};
 use itertools::join;
 
-use super::resolve::{filter, fitting, links, one, runs, several};
+use super::resolve::{filter, fitting, links, one, several};
 use super::script::{Expectation, InFlight, Links, NodeSelector, NodeWord, Selector};
 use crate::explain::wording::EventLine;
 use crate::sim::kv::{ClientId, Operation};
@@ -242,11 +242,11 @@ impl Verb {
             Self::Crash(nodes) => return each(nodes, Server::is_up, Action::Crash),
             Self::Unplug(nodes) => return each(nodes, Server::is_up, Action::Unplug),
             Self::Restart(nodes) => return each(nodes, |s| !s.is_up(), Action::Restart),
-            Self::Pause(nodes) => return each(nodes, runs, Action::Pause),
+            Self::Pause(nodes) => return each(nodes, Server::is_running, Action::Pause),
             Self::Resume(nodes) => return each(nodes, Server::is_paused, Action::Resume),
             Self::Wipe(nodes) => return each(nodes, |s| !s.is_up(), Action::Wipe),
             Self::Timeout(nodes) => {
-                return each(nodes, |s| runs(s) && !s.is_leader(), Action::Timeout);
+                return each(nodes, |s| s.is_running() && !s.is_leader(), Action::Timeout);
             }
             Self::Snapshot(nodes) => return each(nodes, Server::can_snapshot, Action::Snapshot),
             Self::Isolate(nodes) => return each(nodes, |_| true, Action::Isolate),

@@ -117,7 +117,7 @@ impl Proxy {
     ) -> NodeSet {
         let mut nodes = configuration.electorate();
         if let Some(leader) = leader
-            && leader.log().last_term() < leader.current_term()
+            && leader.lacks_own_entry()
             && !self.config.follow_hints
         {
             nodes.insert(leader.id());

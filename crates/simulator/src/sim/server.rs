@@ -324,8 +324,18 @@ impl Server {
         self.paused
     }
 
+    /// Up, and not paused.
+    pub const fn is_running(&self) -> bool {
+        self.is_up() && !self.paused
+    }
+
     pub fn is_leader(&self) -> bool {
         self.node().is_some_and(Node::is_leader)
+    }
+
+    /// See [`Node::lacks_own_entry`]. `false` for a server that is down.
+    pub fn lacks_own_entry(&self) -> bool {
+        self.node().is_some_and(Node::lacks_own_entry)
     }
 
     /// The log of the node, or of the disk if the server is down.

@@ -1,18 +1,16 @@
 //! Names the entry about whose commit the rows of the table would mislead.
 
 use flotilla_raft::{Entry, LogIndex, Payload};
-use flotilla_simulator::explain::facts::MisleadingCommit;
+use flotilla_simulator::explain::facts::{MisleadingCommit, namesakes};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::{Operation, SharedCommand};
-use flotilla_simulator::sim::{World, is_starting_entry};
+use flotilla_simulator::sim::{Server, World, is_starting_entry};
 use flotilla_text::i18n::width_in_letters;
 
 use crate::session::view::{CommandWords, CommitNote};
 
 /// The sentence names an entry with a longer command by its index.
 const COMMAND_LETTERS_MAX: usize = 18;
-/// The search for the same command reads so many entries on each side.
-const NEARBY: usize = 20;
 
 impl CommitNote {
     /// `None` if the rows tell the truth by themselves, or if the run does not show it.
@@ -36,12 +34,10 @@ fn short_command(index: LogIndex, entry: &Entry<SharedCommand>) -> Option<String
 
 /// `true` if a log has the same command at a nearby index, so that the command would name two columns.
 fn has_namesake(commit: &MisleadingCommit<'_>, world: &World) -> bool {
-    let first = LogIndex(commit.index.0.saturating_sub(NEARBY as u64));
-    let servers = world.servers().iter();
-    let mut entries = servers.flat_map(|server| server.log().iter_from(first).take(2 * NEARBY));
-
-    entries
-        .any(|(index, entry)| index != commit.index && operation(entry) == operation(commit.entry))
+    let is_alike = |other: &Operation| operation(commit.entry) == Some(other);
+    let logs = world.servers().iter().map(Server::log);
+    logs.flat_map(|log| namesakes(log, commit.index, is_alike))
+        .any(|(index, _)| index != commit.index)
 }
 
 fn operation(entry: &Entry<SharedCommand>) -> Option<&Operation> {

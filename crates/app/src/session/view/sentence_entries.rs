@@ -1,15 +1,15 @@
 //! Finds the entries and the writes that a headline names. The page draws such an entry with its colour and its command.
 
-use flotilla_raft::{LogIndex, Payload, Term};
+use flotilla_raft::{Log, LogIndex, Term};
+use flotilla_simulator::explain::facts::namesakes;
 use flotilla_simulator::explain::narration::{Narration, RestingHeadline, Sentence};
 use flotilla_simulator::explain::wording::{EntryFate, Line, short_form};
-use flotilla_simulator::sim::kv::Operation;
+use flotilla_simulator::sim::World;
+use flotilla_simulator::sim::kv::{Operation, SharedCommand};
 use flotilla_text::i18n::{Lang, say};
+use itertools::Itertools;
 
 use super::{LogView, View};
-
-/// The search for the same command reads so many of a log's last entries.
-const SEARCHED: u64 = 64;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct SentenceEntry<'a> {
@@ -42,21 +42,48 @@ impl<'a> SentenceEntry<'a> {
         })
     }
 
+    /// The entry that a card's text means by a write such as `x=3`. A command that the logs have in two terms stays
+    /// without a colour, because the text may mean either entry.
+    pub fn of_command(command: &'a str, world: &World) -> Self {
+        let unstored = Self {
+            command,
+            fate: EntryFate::Requested,
+            term: Term::ZERO,
+        };
+        let copies = Vec::from_iter(world.servers().iter().flat_map(|server| {
+            named(server.log(), command).map(|(index, term)| (term, index <= server.commit_index()))
+        }));
+        let Ok(term) = copies.iter().map(|&(term, _)| term).all_equal_value() else {
+            return unstored;
+        };
+
+        let fate = if copies.iter().any(|&(_, is_committed)| is_committed) {
+            EntryFate::Committed
+        } else {
+            EntryFate::Stored
+        };
+        Self {
+            command,
+            fate,
+            term,
+        }
+    }
+
     /// `true` if a log has the same command in another term.
     fn is_ambiguous(&self, logs: &[LogView]) -> bool {
         if self.fate == EntryFate::Requested || self.term == Term::ZERO {
             return false;
         }
 
-        let mut entries = logs.iter().flat_map(|LogView { log, .. }| {
-            let first = LogIndex(log.last_index().0.saturating_sub(SEARCHED) + 1);
-            log.iter_from(first.max(log.first_index()))
-        });
-        entries.any(|(_, entry)| {
-            entry.term != self.term
-                && matches!(&entry.payload, Payload::Command(other) if short_form(&other.operation) == self.command)
-        })
+        logs.iter()
+            .flat_map(|view| named(&view.log, self.command))
+            .any(|(_, term)| term != self.term)
     }
+}
+
+/// The entries near the end of the log that a sentence calls `command`.
+fn named(log: &Log<SharedCommand>, command: &str) -> impl Iterator<Item = (LogIndex, Term)> {
+    namesakes(log, log.last_index(), move |other| short_form(other) == command)
 }
 
 /// Splits the `words` of a narration at its entries. The term follows a command that the `logs` have in two terms.

@@ -53,7 +53,7 @@ fn electing_side(world: &World) -> Option<(NodeSet, NodeSet)> {
     let mut rest: NodeSet = world
         .servers()
         .iter()
-        .filter(|server| server.is_up() && !server.is_paused())
+        .filter(|server| server.is_running())
         .map(Server::id)
         .collect();
 

@@ -178,8 +178,8 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
         }
         let awaited = match wait {
             Some(RequestWait::Commit { index }) => Some(index),
-            Some(RequestWait::OwnTerm { term })
-                if !server.raft().no_op && server.log().last_term() < term =>
+            Some(RequestWait::OwnTerm { .. })
+                if !server.raft().no_op && server.lacks_own_entry() =>
             {
                 why.setting(CauseNote::NoNoOp);
                 return Some(Principle::READ);

@@ -67,9 +67,7 @@ fn uncommitted(why: &mut Reasoner<'_>, write: &NamedWrite) -> Option<Principle> 
             && entry.term < leader.hard_state().current_term
     });
     match heir {
-        Some(heir) if heir.log().last_term() < heir.hard_state().current_term => {
-            holdups::lacks_own_entry(why, heir.id())
-        }
+        Some(heir) if heir.lacks_own_entry() => holdups::lacks_own_entry(why, heir.id()),
         Some(_) => Some(Principle::OWN_TERM),
         None => Some(Principle::COMMIT),
     }

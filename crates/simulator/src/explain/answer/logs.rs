@@ -482,7 +482,7 @@ pub(super) fn no_commit(
     if !is_open || !leader.is_leader() {
         return None;
     }
-    if leader.log().last_term() < leader.hard_state().current_term {
+    if leader.lacks_own_entry() {
         return own_term(why, id, index);
     }
 

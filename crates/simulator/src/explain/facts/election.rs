@@ -4,7 +4,6 @@ use flotilla_raft::{MessageKind, NodeId, NodeSet, Role, Span, Term, VoteRefusal}
 
 use super::present_fault::{longest_timeout, timely_voters};
 use super::{reach, time_for_vote};
-use crate::explain::observed::dry_run::is_running;
 use crate::explain::observed::majority::log_end;
 use crate::explain::observed::{Count, Observers, Witness};
 use crate::sim::{Flight, Server, SpanRange, World};
@@ -211,7 +210,7 @@ impl ElectionStanding {
             };
             if (state.current_term, state.voted_for) == (term, Some(rival.id())) {
                 given.insert(voter.id());
-            } else if state.current_term < term && is_running(voter) && !voter.disk_hangs() {
+            } else if state.current_term < term && voter.is_running() && !voter.disk_hangs() {
                 free.insert(voter.id());
             }
         }

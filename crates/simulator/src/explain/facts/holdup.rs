@@ -57,8 +57,7 @@ impl Holdup {
             return (!may_find_better_leader(request, world))
                 .then_some(Self::LacksMajority(leader.id()));
         }
-        let has_own_entry = leader.log().last_term() >= leader.hard_state().current_term;
-        (needs_commit && !has_own_entry).then_some(Self::LacksOwnEntry(leader.id()))
+        (needs_commit && leader.lacks_own_entry()).then_some(Self::LacksOwnEntry(leader.id()))
     }
 
     fn at_paused_server(request: &OperationRecord, world: &World) -> Option<Self> {

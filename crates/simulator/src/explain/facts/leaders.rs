@@ -7,7 +7,7 @@ use flotilla_raft::{Node, NodeId, NodeSet, Span, Term};
 use super::present_fault::timely_voters;
 use super::{reach, running_servers, team};
 use crate::explain::observed::Count;
-use crate::explain::observed::dry_run::{in_reach, is_running};
+use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::majority::{could_win, log_end, newest_configuration};
 use crate::sim::kv::SharedCommand;
 use crate::sim::{Probability, Server, World};
@@ -115,7 +115,7 @@ impl NoWinnerCause {
 
 /// `None` if enough servers run, and can write a vote to their disks.
 fn too_few_voters(world: &World) -> Option<NoWinnerCause> {
-    let up = world.servers().iter().filter(|server| is_running(server));
+    let up = world.servers().iter().filter(|server| server.is_running());
     let ids: NodeSet = up.clone().map(Server::id).collect();
     let configuration = newest_configuration(world);
     // A server that lacks the newest configuration may win by an older one.

@@ -41,8 +41,8 @@ pub(crate) use present_fault::{
     with_lookalikes, without_faults,
 };
 pub(crate) use quorum_wait::dividing_faults;
-pub use recent::first_where;
 pub(crate) use recent::{SEARCHED_MAX, recent_indices, recent_operations};
+pub use recent::{first_where, namesakes};
 pub use request::{
     ClientKnowledge, EntryStanding, MissingResult, RequestStanding, blocked_hint, is_searching,
 };

@@ -196,10 +196,7 @@ pub(crate) fn reach(server: &Server, world: &World) -> Count {
 }
 
 pub(crate) fn running_servers(world: &World) -> impl Iterator<Item = &Server> {
-    world
-        .servers()
-        .iter()
-        .filter(|server| server.is_up() && !server.is_paused())
+    world.servers().iter().filter(|server| server.is_running())
 }
 
 /// The servers whose disks have the entry that `owner` has at `index`.

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
-use flotilla_raft::LogIndex;
+use flotilla_raft::{Log, LogIndex, Payload, Term};
 
+use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{OperationRecord, World};
 
 /// A search among operations or entries reads at most this many.
@@ -17,6 +18,24 @@ pub(crate) fn recent_operations(world: &World) -> impl Iterator<Item = &Operatio
 /// `last` comes first.
 pub(crate) fn recent_indices(last: LogIndex) -> impl Iterator<Item = LogIndex> {
     (1..=last.0).rev().take(SEARCHED_MAX).map(LogIndex)
+}
+
+/// The index and term of each entry near `around` whose command has the wanted name. A sentence that gives only that name
+/// may mean any of them. A shorter log is searched at its end.
+pub fn namesakes(
+    log: &Log<SharedCommand>,
+    around: LogIndex,
+    has_name: impl Fn(&Operation) -> bool,
+) -> impl Iterator<Item = (LogIndex, Term)> {
+    let middle = around.min(log.last_index()).0;
+    let reach = SEARCHED_MAX as u64;
+
+    log.iter_from(LogIndex(middle.saturating_sub(reach)))
+        .take_while(move |(index, _)| index.0 <= middle + reach)
+        .filter(move |(_, entry)| {
+            matches!(&entry.payload, Payload::Command(command) if has_name(&command.operation))
+        })
+        .map(|(index, entry)| (index, entry.term))
 }
 
 /// A binary search: `holds` must stay true once it is.

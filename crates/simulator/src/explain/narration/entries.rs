@@ -6,7 +6,8 @@ use super::requests::writes;
 use super::{Sentence, translated};
 use crate::explain::facts::marks::committed_term;
 use crate::explain::facts::{
-    EntryStanding, holders, is_overwritten_copy, recent_indices, recent_operations, running_servers,
+    EntryStanding, holders, is_overwritten_copy, namesakes, recent_indices, recent_operations,
+    running_servers,
 };
 use crate::explain::observed::majority::configuration_of_commit;
 use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
@@ -432,28 +433,17 @@ pub(crate) const fn command(entry: &Entry<SharedCommand>) -> Option<&SharedComma
     }
 }
 
-/// The index and term of an entry if another one near the end of any log has the same name.
+/// The index and term of an entry if another one near it has the same name.
 fn place(
     operation: &Operation,
     index: LogIndex,
     term: Term,
     world: &World,
 ) -> Option<(LogIndex, Term)> {
-    for server in world.servers() {
-        let log = server.log();
-        let first = LogIndex(log.last_index().0.saturating_sub(ENTRIES_MAX) + 1);
-        let has_lookalike = log
-            .iter_from(first.max(log.first_index()))
-            .any(|(at, other)| {
-                let is_alike =
-                    command(other).is_some_and(|command| command.operation == *operation);
-                is_alike && (at, other.term) != (index, term)
-            });
-        if has_lookalike {
-            return Some((index, term));
-        }
-    }
-    None
+    let logs = world.servers().iter().map(Server::log);
+    logs.flat_map(|log| namesakes(log, index, |other| other == operation))
+        .any(|namesake| namesake != (index, term))
+        .then_some((index, term))
 }
 
 /// Names an entry of the starting state by its index, as in `#3`, and any other by its operation.

@@ -85,9 +85,7 @@ fn line_of(happening: &Happening, world: &World) -> Option<Line> {
         Happening::Resumed(node) => Some(Line::Resumed(node)),
         Happening::Node { node, change } => {
             let hangs = change?.disk_hangs?;
-            let runs = world
-                .server(node)
-                .is_some_and(|server| server.is_up() && !server.is_paused());
+            let runs = world.server(node).is_some_and(Server::is_running);
             (hangs && runs).then_some(Line::DiskHangs(node))
         }
         Happening::DiskGoesOn(node) => Some(Line::DiskGoesOn(node)),

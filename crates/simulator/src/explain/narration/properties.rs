@@ -207,7 +207,7 @@ impl<'a> Properties<'a> {
             Reads(..) | ReadsNothing(..) | GetsValue(..) | GetsNoValue(..) | CannotRead(..)
             | SessionExpired(_) => milestone(),
             SavedOnce(write) => milestone().saves(write).names_write(write),
-            OutcomeUnknown(..) | GetsNoReply(_) => routine(),
+            OutcomeUnknown(..) => routine(),
             Saved(.., write, request)
             | Deleted(.., write, request)
             | Swapped(.., write, request)

@@ -217,7 +217,7 @@ impl WhyQuestion {
             | NamesLeader(server, ..)
             | KnowsNoLeader(server, _)
             | HandsOver(server, ..) => Self::Unserved(server, operation(world)?),
-            OutcomeUnknown(..) | GetsNoReply(_) => {
+            OutcomeUnknown(..) => {
                 let record = world.operation(operation(world)?)?;
                 Self::Unserved(record.asked_of.or(record.direct)?, record.number)
             }

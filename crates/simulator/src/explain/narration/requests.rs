@@ -169,8 +169,7 @@ pub(super) fn late_at(leader: &Server, run: Observers<'_>) -> Option<Sentence> {
     })?;
 
     // A changed rule can keep a leader waiting that has all replies. So can a log without an entry of its own term.
-    let has_own_entry = leader.log().last_term() == leader.hard_state().current_term;
-    if !world.config().raft.policy.is_correct() || !has_own_entry {
+    if !world.config().raft.policy.is_correct() || leader.lacks_own_entry() {
         return None;
     }
     let record = world.operation(number)?;

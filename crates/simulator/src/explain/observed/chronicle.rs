@@ -7,7 +7,6 @@ use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term, Tim
 
 use super::backlog::{Backlogs, ForgottenCommit};
 use super::copies::MessageCopies;
-use super::dry_run::is_running;
 use super::exchanges::Exchanges;
 use super::fault_history::CutBy;
 use super::majority::log_end;
@@ -549,7 +548,7 @@ fn is_worth_noting(duration: SpanRange, usual: SpanRange, world: &World) -> bool
 }
 
 fn has_running_majority(world: &World) -> bool {
-    let running = world.servers().iter().filter(|server| is_running(server));
+    let running = world.servers().iter().filter(|server| server.is_running());
     let running = running.map(Server::id);
     world.configuration().is_quorum(running.collect())
 }

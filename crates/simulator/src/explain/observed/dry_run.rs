@@ -76,14 +76,10 @@ pub(crate) fn vote_on(
     })
 }
 
-pub(crate) const fn is_running(server: &Server) -> bool {
-    server.is_up() && !server.is_paused()
-}
-
 /// `true` if `to` runs, gets messages of `from`, and can answer them.
 pub(crate) fn reaches(world: &World, from: NodeId, to: NodeId) -> bool {
     from == to
-        || world.server(to).is_some_and(is_running)
+        || world.server(to).is_some_and(Server::is_running)
             && world.carries(from, to)
             && world.carries(to, from)
 }

@@ -473,7 +473,7 @@ pub(super) fn awaited_copies(node: &Node<SharedCommand>, index: LogIndex) -> Cou
 /// The first entry of the leader's own term.
 fn first_own(node: &Node<SharedCommand>) -> Option<LogIndex> {
     let last = node.log().last_index();
-    (node.log().last_term() == node.current_term()).then(|| node.log().first_index_of_term_at(last))
+    (!node.lacks_own_entry()).then(|| node.log().first_index_of_term_at(last))
 }
 
 /// The reasons for which a leader does not know that these servers have an entry.

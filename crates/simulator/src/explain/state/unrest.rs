@@ -3,7 +3,7 @@
 use flotilla_raft::{NodeId, NodeSet, RuleChange, Span, Time};
 
 use crate::explain::facts::{current_leader, running_leader, time_for_vote};
-use crate::explain::observed::dry_run::{in_reach, is_running};
+use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::majority::{could_win, log_end};
 use crate::explain::observed::{Observers, Witness, lately};
 use crate::explain::wording::{ElectionLoopCause, InWords, LoopCondition, Several};
@@ -59,7 +59,7 @@ pub(crate) fn election_loop(run: Observers<'_>, has_leader: bool) -> Option<Elec
     let deposals = witness.deposals().filter(|deposals| deposals.leaders > 1);
     let deposer = deposals.and_then(|deposals| {
         let server = world.server(deposals.by)?;
-        (is_running(server) && world.now().since(deposals.last) <= lately(server))
+        (server.is_running() && world.now().since(deposals.last) <= lately(server))
             .then_some(server.id())
     });
     let hears_nobody = |id| {
@@ -317,7 +317,7 @@ pub(super) fn rare_heartbeats(world: &World, among: NodeSet) -> Option<Unrest> {
         .map(|leader| leader.clock_rate().true_span(leader.raft().heartbeat))
         .min()?;
     let hasty = servers(world, among)
-        .filter(|server| is_running(server) && shortest_timeout(server) <= heartbeat);
+        .filter(|server| server.is_running() && shortest_timeout(server) <= heartbeat);
     Some(Unrest::RareHeartbeats {
         servers: hasty.clone().map(Server::id).collect(),
         heartbeat,
@@ -331,7 +331,7 @@ fn deposing(world: &World, witness: &Witness, server: &Server) -> Option<Unrest>
     let leader = running_leader(world, term).filter(|leader| leader.current_term() == term);
     let has_settled = leader
         .is_some_and(|leader| server.node().and_then(|node| node.leader()) == Some(leader.id()));
-    let goes_on = is_running(server) && world.now().since(deposals.last) <= lately(server);
+    let goes_on = server.is_running() && world.now().since(deposals.last) <= lately(server);
     (deposals.leaders >= REPEATED && goes_on && !has_settled).then(|| Unrest::Deposes {
         server: server.id(),
         leaders: deposals.leaders,
@@ -346,7 +346,7 @@ fn unheard(world: &World, server: &Server) -> Option<Unrest> {
         return None;
     }
 
-    let leader = current_leader(world).filter(|leader| is_running(leader))?;
+    let leader = current_leader(world).filter(|leader| leader.is_running())?;
     let from = leader.id();
     let to = server.id();
     let is_cut = !world.carries(from, to);
@@ -390,7 +390,7 @@ fn shortest_timeout(server: &Server) -> Span {
 /// The voters that run. The timers, disks and links of the others explain no election.
 pub(super) fn voters(world: &World) -> NodeSet {
     let all = servers(world, world.configuration().electorate());
-    all.filter(|server| is_running(server))
+    all.filter(|server| server.is_running())
         .map(Server::id)
         .collect()
 }

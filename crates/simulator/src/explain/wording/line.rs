@@ -348,7 +348,6 @@ catalogue! {
         CannotRead(server: NodeId, key: String, reach: Translated): "{server} cannot read {key}: it must confirm that it is still the leader, but reaches only {reach} servers.";
         GetsValue(key: String, value: String, server: NodeId): "The client reads {key} from {server}: {value}.";
         GetsNoValue(key: String, server: NodeId): "The client reads {key} from {server}: there is no value.";
-        GetsNoReply(what: Translated): "The client got no result: “{what}” may or may not have happened.";
         SavedOnce(what: String): "{what} is saved. It was sent more than once, but took effect only once.";
         SessionExpired(what: String): "The retry of {what} comes too late: its session has expired, so the outcome stays unknown.";
         /// `read` is a whole sentence with the result of a read.
@@ -437,7 +436,6 @@ impl Line {
             Self::Asks(_, what) => Self::Requests(what),
             Self::Reads(_, key, value, server) => Self::GetsValue(key, value, server),
             Self::ReadsNothing(_, key, server) => Self::GetsNoValue(key, server),
-            Self::OutcomeUnknown(_, what) => Self::GetsNoReply(what),
             other => other,
         }
     }

@@ -578,9 +578,6 @@ catalogue! {
         LinksAreSlow(links: OnLinks, latency: SpanRange): "A message takes {latency} {links}.";
         /// `links` is a phrase such as "on the link from S1 to S2".
         LinksAreLossy(links: OnLinks, share: InWords<Probability>): "The network loses {share} of the messages {links}.";
-        AwaitsAcknowledgements(servers: Several):
-            "The leader is still waiting for an acknowledgement from {servers}."
-            | "The leader is still waiting for acknowledgements from {servers}." for servers;
 
         DeletedByConflict(time: InWords<Time>, leader: NodeId, term: Term):
             "The entry that used to be at this index was overwritten at {time}, because it conflicted with an entry from {leader}, the leader of term {term} (§5.3).";
@@ -671,7 +668,6 @@ catalogue! {
         /// The sender is the client or the proxy.
         WaitsUntil(time: InWords<Time>): "The sender will wait for a reply until {time}.";
 
-        MustCommit(index: LogIndex): "Entry {index} must be committed and applied first (§5.3).";
         AwaitsOwnTerm(term: Term):
             "The leader has not yet committed an entry from term {term}, its current term. Until it has, it cannot tell which entries are committed (dissertation §6.4).";
         AwaitsNoOp(leader: NodeId, index: LogIndex): "To have an entry of its own term, {leader} has appended a no-op entry at index {index}. The read waits for its commit (§8).";
@@ -688,8 +684,6 @@ catalogue! {
         LeaseGivenUp: "The leader has given up its lease.";
         AskedLeader(leader: NodeId):
             "This server has asked the leader, {leader}, how far it must apply the log before it serves the read (dissertation §6.4).";
-        CannotAsk:
-            "This server must ask a leader how far to apply the log before it serves the read, but it knows of no leader (dissertation §6.4).";
         MustApply(index: LogIndex, applied: LogIndex):
             "This server must apply the log up to entry {index} before it serves the read, and its lastApplied is only {applied} (dissertation §6.4).";
 

@@ -45,23 +45,8 @@ const ONLY_IN_FREE_LAB: [&str; 3] = [
     "Line::NewClient",
 ];
 
-/// No run says these.
-const NEVER_SAID: [&str; 8] = [
-    // An answer tells what became of each request.
-    "Reason::NotReplied",
-    "Reason::CannotReply",
-    "Reason::AwaitsAcknowledgements",
-    // The session quotes the rule instead.
-    "Reason::RulesChanged",
-    // A request's write ends only with a reply.
-    "Line::GetsNoReply",
-    // A server refuses its forwarded reads when it forgets its leader.
-    "Reason::CannotAsk",
-    // An answer explains the awaited entry instead.
-    "Reason::MustCommit",
-    // A simulated server applies an entry in the event in which it commits it.
-    "Reason::NotApplied",
-];
+/// The session quotes the changed rule instead.
+const REPLACED: &str = "Reason::RulesChanged";
 
 /// The check of liveness comes after the last event, so no visit reads these. The transcripts `stalled-*` pin them.
 const AFTER_THE_END: [&str; 2] = ["Reason::InTrial", "Reason::StuckAt"];
@@ -112,9 +97,7 @@ fn every_kind_of_sentence_occurs_and_is_true() {
     ];
     let mut kinds = kinds.concat();
     kinds.retain(|kind| {
-        !NEVER_SAID.contains(kind)
-            && !AFTER_THE_END.contains(kind)
-            && !ONLY_IN_FREE_LAB.contains(kind)
+        *kind != REPLACED && !AFTER_THE_END.contains(kind) && !ONLY_IN_FREE_LAB.contains(kind)
     });
     verdicts.assert_true(&kinds);
 }

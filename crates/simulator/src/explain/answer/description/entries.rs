@@ -12,7 +12,7 @@ use crate::sim::Server;
 
 impl Describe for EntryWhy {
     fn describe(&self, to: &mut Description<'_>) {
-        status(&self.state, Some(self.index), to);
+        status(&self.state, self.index, to);
         if to.reasons.last() == Some(&Reason::FollowerUnaware) {
             kept_unaware(self.node, to);
         }
@@ -61,13 +61,7 @@ fn kept_unaware(id: NodeId, to: &mut Description<'_>) -> Option<()> {
     Some(())
 }
 
-impl Describe for EntryStatus {
-    fn describe(&self, to: &mut Description<'_>) {
-        status(self, None, to);
-    }
-}
-
-fn status(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>) {
+fn status(state: &EntryStatus, index: LogIndex, to: &mut Description<'_>) {
     match *state {
         EntryStatus::Absent {
             last: LogIndex::ZERO,
@@ -124,9 +118,7 @@ fn status(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>
             } else {
                 Reason::UnnoticedByChangedRules
             });
-            if let Some(index) = index {
-                to.say_each(uncounted_copies(index, term, to.run));
-            }
+            to.say_each(uncounted_copies(index, term, to.run));
             why_unnoticed(what, index, term, to);
         }
         EntryStatus::Declared {
@@ -191,7 +183,7 @@ fn uncounted_copies(index: LogIndex, term: Term, run: Observers<'_>) -> Vec<Reas
     reasons
 }
 
-fn without_forecast(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>) {
+fn without_forecast(state: &EntryStatus, index: LogIndex, to: &mut Description<'_>) {
     match *state {
         EntryStatus::CommittedElsewhere { by, .. } | EntryStatus::LeaderUnaware { by, .. } => {
             to.say_each([Reason::KnownTo(by), Reason::Unaware]);
@@ -227,12 +219,7 @@ fn without_forecast(state: &EntryStatus, index: Option<LogIndex>, to: &mut Descr
 
 /// The reasons for which no leader's commitIndex covers an entry of that term. They make no forecast, and do not call the
 /// entry uncommitted.
-fn why_unnoticed(
-    what: &Uncommitted,
-    index: Option<LogIndex>,
-    term: Term,
-    to: &mut Description<'_>,
-) {
+fn why_unnoticed(what: &Uncommitted, index: LogIndex, term: Term, to: &mut Description<'_>) {
     match *what {
         Uncommitted::NoLeader(ref why) => {
             to.say(Reason::LeaderFindsOut);
@@ -252,7 +239,7 @@ fn why_unnoticed(
         } => {
             to.say(Reason::CountsOwnTerm(leader, current_term));
             if let Some(((own, on), missing)) = own.zip(missing) {
-                missing_copies(leader, Some(own), on, missing, to);
+                missing_copies(leader, own, on, missing, to);
             }
         }
         Uncommitted::AtNextAnswer { leader, on } => to.say(Reason::KnownCopies(leader, Share(on))),
@@ -264,12 +251,7 @@ fn why_unnoticed(
 }
 
 /// The sentences after "This entry is uncommitted.", for an entry of that term.
-fn why_uncommitted(
-    what: &Uncommitted,
-    index: Option<LogIndex>,
-    term: Term,
-    to: &mut Description<'_>,
-) {
+fn why_uncommitted(what: &Uncommitted, index: LogIndex, term: Term, to: &mut Description<'_>) {
     match *what {
         Uncommitted::NoLeader(ref why) => {
             to.say(Reason::NeedsLeader);
@@ -307,7 +289,7 @@ fn why_uncommitted(
             ));
             to.say_each(own.map(|(index, on)| Reason::WithOwnEntry(leader, index, Share(on))));
             if let Some(((own, on), missing)) = own.zip(missing) {
-                missing_copies(leader, Some(own), on, missing, to);
+                missing_copies(leader, own, on, missing, to);
             }
         }
         Uncommitted::Stopped {
@@ -339,7 +321,7 @@ fn why_uncommitted(
 /// Names the faults of other servers only if the commit has to wait for one of them. The leader counts the copies of `index`.
 fn missing_copies(
     leader: NodeId,
-    index: Option<LogIndex>,
+    index: LogIndex,
     on: Count,
     mut missing: MissingCopies,
     to: &mut Description<'_>,
@@ -359,23 +341,16 @@ fn missing_copies(
         }
     }
 
-    match index {
-        Some(index) => awaited_copies(leader, index, missing, to),
-        None => missing.describe(to),
-    }
+    awaited_copies(leader, index, missing, to);
 }
 
-/// Tells what became of the entry on its way to each missing server, if the run has recorded that.
+/// Tells what became of the entry on its way to each missing server.
 pub(super) fn awaited_copies(
     leader: NodeId,
     index: LogIndex,
     missing: MissingCopies,
     to: &mut Description<'_>,
 ) {
-    if to.simulated().is_none() {
-        return missing.describe(to);
-    }
-
     own_copy(missing, to);
     if missing.own_disk && !missing.own_hangs {
         to.say_present_faults(leader, leader.into());
@@ -409,17 +384,6 @@ fn own_copy(missing: MissingCopies, to: &mut Description<'_>) {
     }
     if missing.unsent {
         to.say(Reason::SendsAfterWrite);
-    }
-}
-
-impl Describe for MissingCopies {
-    fn describe(&self, to: &mut Description<'_>) {
-        own_copy(*self, to);
-        to.say_of(self.down, Reason::AreDown);
-        to.say_of(self.paused, Reason::ArePaused);
-        to.say_of(self.cut, Reason::CannotReply);
-        to.say_of(self.hung, Reason::DisksHang);
-        to.say_of(self.under_way, Reason::AwaitsAcknowledgements);
     }
 }
 

@@ -350,7 +350,8 @@ impl Describe for DeclinedHint {
 impl Describe for RequestWait {
     fn describe(&self, to: &mut Description<'_>) {
         match *self {
-            Self::Commit { index } => to.say(Reason::MustCommit(index)),
+            // The answer explains the awaited entry instead.
+            Self::Commit { .. } => {}
             Self::OwnTerm { term } => to.say(Reason::AwaitsOwnTerm(term)),
             Self::Round {
                 begun,
@@ -367,7 +368,8 @@ impl Describe for RequestWait {
                 }
             }
             Self::Forwarded { to: Some(leader) } => to.say(Reason::AskedLeader(leader)),
-            Self::Forwarded { to: None } => to.say(Reason::CannotAsk),
+            // A server refuses its forwarded reads when it forgets its leader.
+            Self::Forwarded { to: None } => {}
             Self::Apply { index, applied } => to.say(Reason::MustApply(index, applied)),
         }
     }

@@ -131,7 +131,7 @@ fn membership_changes(leader: &LeaderFacts, to: &mut Description<'_>) {
     let Some((wait, queued)) = leader.change else {
         return;
     };
-    change_wait(wait, Some(leader.node), to);
+    change_wait(wait, leader.node, to);
     if queued > 0 {
         to.say(Reason::QueuedChanges(queued));
         if matches!(wait, ChangeWait::CatchUp { .. }) {
@@ -140,13 +140,7 @@ fn membership_changes(leader: &LeaderFacts, to: &mut Description<'_>) {
     }
 }
 
-impl Describe for ChangeWait {
-    fn describe(&self, to: &mut Description<'_>) {
-        change_wait(*self, None, to);
-    }
-}
-
-fn change_wait(wait: ChangeWait, leader: Option<NodeId>, to: &mut Description<'_>) {
+fn change_wait(wait: ChangeWait, leader: NodeId, to: &mut Description<'_>) {
     match wait {
         ChangeWait::OwnTerm { term } => to.say(Reason::ChangeWaitsForOwnTerm(term)),
         ChangeWait::Commit { index } => to.say(Reason::ChangeWaitsForCommit(index)),
@@ -166,10 +160,7 @@ fn change_wait(wait: ChangeWait, leader: Option<NodeId>, to: &mut Description<'_
                     Reason::ChangeWaitsForLearners(learners, target)
                 }
             });
-            match leader {
-                Some(leader) => awaited_copies(leader, target, missing, to),
-                None => missing.describe(to),
-            }
+            awaited_copies(leader, target, missing, to);
         }
     }
 }

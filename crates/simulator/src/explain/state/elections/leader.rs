@@ -4,7 +4,6 @@ use flotilla_raft::{Node, NodeId, NodeSet, Role, Span, Term, Time};
 
 use super::{Contender, LeaderFacts, contender, leads};
 use crate::explain::facts::{ElectionStanding, NoWinnerCause, reach, running_leader};
-use crate::explain::observed::dry_run::is_running;
 use crate::explain::observed::{Count, FailedElections, VoteForecast, Witness, forecast};
 use crate::explain::state::{Unrest, unrest};
 use crate::sim::kv::SharedCommand;
@@ -127,7 +126,7 @@ fn present_election(world: &World, witness: &Witness) -> ElectionWhy {
     let eligible: Vec<Eligible<'_>> = world
         .servers()
         .iter()
-        .filter(|server| is_running(server))
+        .filter(|server| server.is_running())
         .filter_map(|server| Some((server, server.node()?)))
         .filter(|(_, node)| node.may_campaign())
         .collect();
@@ -268,7 +267,7 @@ fn in_step(world: &World, eligible: &[Eligible<'_>]) -> Option<Span> {
     let electorate = world.configuration().electorate();
     let all_voters_campaign = electorate
         .iter()
-        .filter(|&id| world.server(id).is_some_and(is_running))
+        .filter(|&id| world.server(id).is_some_and(Server::is_running))
         .all(|id| eligible.iter().any(|(server, _)| server.id() == id));
     let nobody_wins_alone = eligible.iter().all(|(server, node)| {
         !Count::new(NodeSet::from_iter([server.id()]), *node.configuration()).is_quorum()

@@ -127,7 +127,7 @@ claims_of!(Line, LINES, fn line(at) {
         at.were(server, |before| !before.is_up()),
         at.is_operation(&english(&what), |record| record.outcome == Outcome::Pending && record.direct.is_none()),
     ],
-    OutcomeUnknown(_, what) | GetsNoReply(what) => [at.is_operation(&english(&what), |record| record.outcome == Outcome::Unknown && record.ended == Some(at.world.now()))],
+    OutcomeUnknown(_, what) => [at.is_operation(&english(&what), |record| record.outcome == Outcome::Unknown && record.ended == Some(at.world.now()))],
     WaitsForLeader(what) => [
         at.world.leader().is_none(),
         at.is_operation(&english(&what), |record| at.world.request_state(record.number) == Some(RequestState::WaitsForLeader)),
