@@ -1,9 +1,9 @@
 //! The state of the side panel: whether it is open, and at which tab.
 
 use flotilla_simulator::scenario::Panel;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 
 use crate::session::selection::Selection;
-use crate::settings::SettingsSubject;
 use crate::storage::{Storage, Stored};
 
 // The browser's storage names tabs by their ids.

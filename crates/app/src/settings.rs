@@ -4,44 +4,9 @@
 //! steps at time 0.
 
 use flotilla_raft::{NodeSet, Time};
-use flotilla_simulator::scenario::settings::{Setting, SettingGroup};
 use flotilla_simulator::scenario::{Run, Scenario, Step, Verb};
 use flotilla_simulator::sim::{Config, NetworkChange, NetworkConfig, ReadFrom};
 use flotilla_timeline::share::PREPARED_LINE;
-
-/// A section of the panel.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SettingsSubject {
-    Elections,
-    Clients,
-    Network,
-    Storage,
-    Replication,
-    /// The load and the random faults.
-    Activities,
-}
-
-impl SettingsSubject {
-    /// In the order of the panel.
-    pub const ALL: [Self; 6] = [
-        Self::Elections,
-        Self::Clients,
-        Self::Network,
-        Self::Storage,
-        Self::Replication,
-        Self::Activities,
-    ];
-
-    pub fn of(setting: &Setting) -> Self {
-        match (setting.form, setting.table) {
-            (Some((SettingGroup::Elections, _)), _) => Self::Elections,
-            (Some((SettingGroup::Clients, _)), _) | (None, "proxy") => Self::Clients,
-            (None, "network") => Self::Network,
-            (Some((SettingGroup::Storage, _)), _) => Self::Storage,
-            (Some((SettingGroup::Replication, _)) | None, _) => Self::Replication,
-        }
-    }
-}
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct ClusterSettings {

@@ -21,7 +21,7 @@ use flotilla_app::screen::Screen;
 use flotilla_app::session::FrameRequest;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
-use flotilla_app::settings::SettingsSubject;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use keys::{use_input_method, use_keys};
 use outside_press::use_outside_press;
 use preferences::use_preferences;

@@ -1,6 +1,6 @@
 //! The way from a thing to its section of *Settings*.
 
-use flotilla_app::settings::SettingsSubject;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use yew::prelude::*;
 
 use super::popover::close_around;

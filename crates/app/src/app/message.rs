@@ -3,6 +3,7 @@
 use flotilla_course::draft::{Forecast, ReadyWorksheet};
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_text::i18n::Lang;
 
 use super::reach::ReachMsg;
@@ -24,7 +25,6 @@ use crate::screen::{LectureExport, Sheet};
 use crate::session::WhyAct;
 use crate::session::act::Act;
 use crate::session::selection::Selection;
-use crate::settings::SettingsSubject;
 use crate::slides::SlideMsg;
 use crate::storage::Preference;
 use crate::talk::EarlierTalk;

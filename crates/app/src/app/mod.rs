@@ -21,6 +21,7 @@ mod why;
 use std::rc::Rc;
 
 use flotilla_course::challenge::LogChallenge;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_simulator::sim::Config;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_text::i18n::Lang;
@@ -51,7 +52,7 @@ use crate::screen::{Place, RunTools, Screen, Sheet, Turning};
 use crate::session::act::{Act, ActKind};
 use crate::session::view::Remark;
 use crate::session::{Session, WhyAct};
-use crate::settings::{ClusterSettings, SettingsSubject};
+use crate::settings::ClusterSettings;
 use crate::slides::SlideShow;
 use crate::sources::Sources;
 use crate::storage::{Preference, RunPlace, Storage, Stored};

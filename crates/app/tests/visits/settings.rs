@@ -8,9 +8,10 @@ use flotilla_app::in_effect::InEffect;
 use flotilla_app::screen::Sheet;
 use flotilla_app::session::act::{Act, change_settings};
 use flotilla_app::session::view::{Remark, UndoTarget};
-use flotilla_app::settings::{ClusterSettings, SettingsSubject, StartingPoint};
+use flotilla_app::settings::{ClusterSettings, StartingPoint};
 use flotilla_raft::{NodeId, Span, Time};
 use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_simulator::sim::{Activity, ENDLESS, LoadConfig, NodeChange, Probability, ReadFrom};
 
 use crate::browser::{Tab, own_steps};

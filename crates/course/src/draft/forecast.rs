@@ -40,11 +40,7 @@ impl Forecast {
         run.run_to(run.world().now());
 
         let servers = run.world().servers();
-        let running = Vec::from_iter(
-            servers
-                .iter()
-                .filter(|server| server.is_running()),
-        );
+        let running = Vec::from_iter(servers.iter().filter(|server| server.is_running()));
         let leaders = running.iter().filter(|server| server.is_leader());
         let mut questions = Vec::from_iter(next_leader(&running, lang));
         questions.extend(leaders.map(|leader| stays_leader(leader, lang)));

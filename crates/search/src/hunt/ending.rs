@@ -135,7 +135,9 @@ impl Ending {
     /// Crashes or pauses the servers that still run, or cuts them off: each alone or all together.
     fn send_away(&mut self, run: &mut Run, away: NodeSet) {
         let world = run.world();
-        let Some(nodes) = those(world, |server| away.contains(server.id()) && server.is_running()) else {
+        let Some(nodes) = those(world, |server| {
+            away.contains(server.id()) && server.is_running()
+        }) else {
             return;
         };
         let others = those(world, |server| !away.contains(server.id()));
@@ -202,7 +204,11 @@ mod tests {
             assert!(run.has_ended(), "seed {seed}");
             if run.monitor().liveness_exemption().is_none() {
                 let members = run.world().configuration().members();
-                let off = run.world().servers().iter().filter(|server| !server.is_running());
+                let off = run
+                    .world()
+                    .servers()
+                    .iter()
+                    .filter(|server| !server.is_running());
                 let off: NodeSet = off.map(Server::id).collect();
                 judged += 1;
                 with_members_off += usize::from(!off.intersection(members).is_empty());

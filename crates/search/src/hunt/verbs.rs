@@ -92,9 +92,13 @@ impl VerbSource {
                 Verb::Crash(of_those(random, Server::is_up)?)
             }
             VerbKey::Restart => Verb::Restart(of_those(random, |s| !s.is_up())?),
-            VerbKey::Pause if may_fail(world, random) => Verb::Pause(of_those(random, Server::is_running)?),
+            VerbKey::Pause if may_fail(world, random) => {
+                Verb::Pause(of_those(random, Server::is_running)?)
+            }
             VerbKey::Resume => Verb::Resume(of_those(random, Server::is_paused)?),
-            VerbKey::Timeout => Verb::Timeout(of_those(random, |s| s.is_running() && !s.is_leader())?),
+            VerbKey::Timeout => {
+                Verb::Timeout(of_those(random, |s| s.is_running() && !s.is_leader())?)
+            }
             VerbKey::Transfer => {
                 let to = a_node(world, random, |s| s.is_up() && !s.is_leader())?;
                 Verb::Transfer(NodeSelector::Node(to))
@@ -231,7 +235,11 @@ fn a_node(world: &World, random: &mut Stream, fits: fn(&Server) -> bool) -> Opti
 
 /// Rarely allows a failure that leaves no majority running.
 fn may_fail(world: &World, random: &mut Stream) -> bool {
-    let running = world.servers().iter().filter(|server| server.is_running()).count();
+    let running = world
+        .servers()
+        .iter()
+        .filter(|server| server.is_running())
+        .count();
     world.configuration().majority() < running || percent(random, 15)
 }
 

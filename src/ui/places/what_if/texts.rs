@@ -13,7 +13,6 @@ use flotilla_timeline::Branch;
 
 use crate::ui::views::branches::name_of;
 use crate::ui::views::branches::texts::BranchesTexts;
-use crate::ui::workbench::settings::label;
 
 catalogue! {
     pub(crate) WhatIfTexts {
@@ -124,11 +123,7 @@ impl WhatIfTexts {
             RunChange::ElectionTimeout(range) => self.timeouts(in_whole_millis(range)),
             RunChange::Usual { table, key } => {
                 let setting = of_table(table).find(|setting| setting.key == key);
-                self.usual(
-                    setting
-                        .and_then(|setting| label(setting, lang))
-                        .unwrap_or(key),
-                )
+                self.usual(setting.map_or(key, |setting| setting.name(lang)))
             }
             RunChange::Rule(rule) => ChangedRule::of(rule, lang).title,
             RunChange::RaftsRules => self.rafts_rules().to_owned(),

@@ -4,9 +4,9 @@ use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::ClientView;
-use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use yew::prelude::*;
 
 use super::client_texts::ClientTexts;

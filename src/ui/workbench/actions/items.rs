@@ -4,8 +4,8 @@ use flotilla_app::screen::Sheet;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{NODES_MAX, NodeView, RoleView, WHOLE_LETTERS, shortened};
-use flotilla_app::settings::SettingsSubject;
 use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_simulator::sim::{Activity, ReadFrom};
 use yew::Callback;
 

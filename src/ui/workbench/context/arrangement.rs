@@ -3,8 +3,8 @@
 use flotilla_app::Msg;
 use flotilla_app::screen::{RunTools, Sheet};
 use flotilla_app::session::view::View;
-use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::NodeId;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_text::i18n::catalogue;
 use yew::prelude::*;
 

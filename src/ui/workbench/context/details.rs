@@ -2,8 +2,8 @@
 
 use flotilla_app::Msg;
 use flotilla_app::details::SETTINGS;
-use flotilla_app::settings::SettingsSubject;
 use flotilla_app::storage::Preference;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use yew::prelude::*;
 
 use crate::ui::browser::AppHandle;

@@ -3,14 +3,13 @@
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::in_effect::{InEffect, leader_without_own_entry, unusual_settings};
 use flotilla_app::session::act::Act;
-use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::settings::Setting;
 use flotilla_simulator::sim::{ClockRate, Config, SpanRange};
 use flotilla_text::i18n::{Lang, catalogue, labelled, list_with_and, width_in_letters};
 use yew::prelude::*;
 
-use super::{SettingsTexts, label};
+use super::SettingsTexts;
 use crate::ui::widgets::hooks::{CLUSTER, focus, use_act, use_size};
 use crate::ui::widgets::icon;
 use crate::ui::widgets::icon::icon;
@@ -121,7 +120,7 @@ impl EffectTexts {
             "timeout" => self.proxy_timeout(config.proxy.timeout),
             "retries" => self.proxy_retries(config.proxy.retries),
             "latency" if setting.table == "proxy" => self.proxy_latency(config.proxy.latency),
-            key => self.changed(label(setting, self.lang()).unwrap_or(key)),
+            _ => self.changed(setting.name(self.lang())),
         }
     }
 }
@@ -278,7 +277,7 @@ fn condition_mark(label: &str, on_end: Option<Callback<MouseEvent>>, texts: Effe
 fn setting_mark(setting: &Setting, label: &str, props: &EffectMarksProps) -> Html {
     html! {
         if props.may_change {
-            <SettingsLink class="effect is-setting" subject={SettingsSubject::of(setting)} label={label.to_owned()} />
+            <SettingsLink class="effect is-setting" subject={setting.subject} label={label.to_owned()} />
         } else {
             <span class="effect">{ label }</span>
         }

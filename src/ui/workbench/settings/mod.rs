@@ -13,10 +13,10 @@ pub(crate) use activities::ActivitySettings;
 use flotilla_app::Msg;
 use flotilla_app::session::act::{Act, change_settings};
 use flotilla_app::session::{RunId, Session};
-use flotilla_app::settings::{ClusterSettings, SettingsSubject};
+use flotilla_app::settings::ClusterSettings;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_simulator::sim::Activity;
 pub(super) use in_effect::{mark_names, marks_in_effect};
-pub(crate) use sections::label;
 pub(crate) use texts::SettingsTexts;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The content of each section of *Settings*, and the values that stand beside its title.
 
 use flotilla_app::Msg;
-use flotilla_app::settings::{ClusterSettings, SettingsSubject};
+use flotilla_app::settings::ClusterSettings;
 use flotilla_app::typed_number::NumberUnit;
 use flotilla_raft::ClockBound;
-use flotilla_simulator::scenario::settings::{ALL_SETTINGS, Setting, SettingKind};
+use flotilla_simulator::scenario::settings::{ALL_SETTINGS, Setting, SettingKind, SettingsSubject};
 use flotilla_simulator::scenario::{Panel, Verb};
 use flotilla_simulator::sim::{
     Config, NetworkChange, NetworkConfig, Probability, ReadFrom, ReadMode, SpanRange,
@@ -53,9 +53,10 @@ impl SettingsProps {
         let on_change = self.on_change();
         let mut rows = Vec::new();
         for setting in ALL_SETTINGS {
-            if SettingsSubject::of(setting) == subject
-                && let Some(label) = label(setting, lang)
+            if setting.subject == subject
+                && let Some(label) = setting.label
             {
+                let label = label.get(lang);
                 let row = self.row(
                     &self.now,
                     move |now| field(setting.key, label, value(setting, &mut now.config, lang)),
@@ -226,19 +227,6 @@ impl SettingsProps {
             }
         }
         list(values, self.lang)
-    }
-}
-
-/// `None` for a setting that a step changes, that belongs to *Rules*, or that only keeps older files as they were.
-pub(crate) fn label(setting: &Setting, lang: Lang) -> Option<&'static str> {
-    let texts = SettingsTexts::new(lang);
-    match (setting.table, setting.key) {
-        ("raft", "reads") => Some(texts.reads()),
-        ("raft", "fast_backup") => Some(texts.fast_backup()),
-        ("proxy", "timeout") => Some(texts.client_timeout()),
-        ("proxy", "retries") => Some(texts.client_retries()),
-        ("proxy", "latency") => Some(texts.client_latency()),
-        _ => setting.form.map(|(_, label)| label.get(lang)),
     }
 }
 

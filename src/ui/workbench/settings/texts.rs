@@ -1,7 +1,8 @@
 //! The texts of *Settings*.
 
-use flotilla_app::settings::{SettingsSubject, StartingPoint};
+use flotilla_app::settings::StartingPoint;
 use flotilla_raft::Span;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_simulator::sim::ReadMode;
 use flotilla_text::i18n::catalogue;
 
@@ -28,12 +29,6 @@ catalogue! {
         to_leader: "the presumed leader" as "target of reads";
         to_followers: "followers" as "target of reads";
         follower_reads: "A follower checks with the leader first, so its reply is not stale. For a stale read, choose “local, may be stale” below.";
-        /// Stands before a choice such as "through the log".
-        reads: "A server answers reads";
-        client_timeout: "A client waits for a reply";
-        client_retries: "Retries before a read or an operation of the load gives up";
-        client_latency: "Latency between a client and its server";
-        fast_backup: "After a rejection, a leader skips a whole term";
         one_link: "Change a single link…";
         /// Beside the title of a section, here and below. Keep it short.
         by_hand: "by hand" as "timeouts";

@@ -83,7 +83,9 @@ impl<'a> SentenceEntry<'a> {
 
 /// The entries near the end of the log that a sentence calls `command`.
 fn named(log: &Log<SharedCommand>, command: &str) -> impl Iterator<Item = (LogIndex, Term)> {
-    namesakes(log, log.last_index(), move |other| short_form(other) == command)
+    namesakes(log, log.last_index(), move |other| {
+        short_form(other) == command
+    })
 }
 
 /// Splits the `words` of a narration at its entries. The term follows a command that the `logs` have in two terms.

@@ -13,9 +13,9 @@ use flotilla_app::session::view::{
     BesideNeeds, GUTTER, RunningTimer, TimerRow, TimerState, TimersView,
 };
 use flotilla_app::session::{Session, TimerAct};
-use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_text::i18n::{Lang, between_sentences, width_in_letters};
 use texts::TimersTexts;
 use yew::prelude::*;
