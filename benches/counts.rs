@@ -13,9 +13,10 @@ use common::clusters::Load;
 use common::driver::{Case, Cluster};
 use common::flotilla::Flotilla;
 use common::work::Work;
+use flotilla_explain::Run;
 use flotilla_raft::Time;
 use flotilla_search::hunt::Hunt;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 
 #[global_allocator]

@@ -3,7 +3,8 @@
 //!
 //! - `nobody`: the bare world.
 //! - `oracles`: with the safety checks.
-//! - `all`: also with explanations and counters, as in `flotilla run` and `flotilla hunt`.
+//! - `counters`: also with the counters and the script, as in `flotilla run` and `flotilla hunt`.
+//! - `explanations`: also with these, as in `flotilla run --why`.
 //! - `timeline`: also with the history of the run, as in the page.
 //!
 //! The `growth` lines show whether an event costs more after many commits. The `restarts` lines
@@ -21,9 +22,10 @@ use common::line_filter::LineFilter;
 use common::paired::Paired;
 use common::timing::{median, processor_time};
 use common::work::Work;
+use flotilla_explain::Run;
 use flotilla_raft::Time;
 use flotilla_simulator::check::Monitor;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, Observer, RunState, Runner};
 use flotilla_simulator::sim::World;
 use flotilla_timeline::{PlayOutcome, Timeline};
 
@@ -72,7 +74,7 @@ impl Watched for (World, Monitor) {
     }
 }
 
-impl Watched for Run {
+impl<O: Observer> Watched for Runner<O> {
     fn simulate(&mut self, events: u64) {
         for _ in 0..events {
             assert_eq!(self.advance(FOREVER), Advance::Event);
@@ -80,7 +82,7 @@ impl Watched for Run {
     }
 
     fn world(&self) -> &World {
-        self.world()
+        RunState::world(self)
     }
 }
 
@@ -203,8 +205,11 @@ fn main() {
             if filter.matches(&line("oracles")) {
                 print_speed(&line("oracles"), &(world, start.monitor().clone()));
             }
-            if filter.matches(&line("all")) {
-                print_speed(&line("all"), &start);
+            if filter.matches(&line("counters")) {
+                print_speed(&line("counters"), &start.bare());
+            }
+            if filter.matches(&line("explanations")) {
+                print_speed(&line("explanations"), &start);
             }
             if filter.matches(&line("timeline")) {
                 print_speed(&line("timeline"), &Timeline::new(start));

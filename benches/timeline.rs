@@ -8,8 +8,9 @@
 
 use std::time::{Duration, Instant};
 
+use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{Action, Config, LoadConfig, Probability};
 use flotilla_timeline::{JourneyProgress, PlayOutcome, Timeline};
 use peak_alloc::PeakAlloc;

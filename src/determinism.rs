@@ -3,7 +3,8 @@
 
 use std::sync::Arc;
 
-use flotilla_simulator::scenario::{Run, parse};
+use flotilla_explain::Run;
+use flotilla_simulator::scenario::parse;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -301,7 +301,8 @@ pub mod raft {
 
 /// Scenario files, and their runs.
 pub mod scenario {
-    pub use flotilla_simulator::scenario::{Error, Failure, Run, Scenario, Selector, Verb, parse};
+    pub use flotilla_explain::Run;
+    pub use flotilla_simulator::scenario::{Error, Failure, Scenario, Selector, Verb, parse};
 }
 
 /// Packs a run into a link, and opens it again.

@@ -1,7 +1,7 @@
 //! Simulated clusters under different loads, for the benchmarks.
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeSet, Span, Time};
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Action, Config, LoadConfig, Probability};
 
 /// Leaves time for the first election before the load begins.

@@ -1,11 +1,12 @@
 //! Checks that a scenario which a fuzz target has accepted runs deterministically.
 
-use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_explain::Run;
+use flotilla_simulator::scenario::{Advance, Scenario};
 
 /// Runs the first `ticks` of the scenario twice, and compares the results.
 pub fn run(scenario: &Scenario, ticks: usize) {
     let digest = || {
-        let mut run = Run::new(scenario.clone().into(), scenario.seed);
+        let mut run = Run::of(scenario.clone());
         for _ in 0..ticks {
             if run.advance(scenario.until) == Advance::Idle {
                 break;

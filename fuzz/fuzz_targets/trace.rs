@@ -3,7 +3,7 @@
 
 #![no_main]
 
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
 use flotilla_trace as trace;
 use libfuzzer_sys::fuzz_target;
 

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use flotilla_course as course;
-use flotilla_simulator::scenario::{LectureScript, Run, is_lecture, parse};
+use flotilla_explain::Run;
+use flotilla_simulator::scenario::{LectureScript, is_lecture, parse};
 
 /// The path and text of each document.
 fn documents() -> Vec<(PathBuf, String)> {

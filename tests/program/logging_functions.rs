@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
+use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, Term};
-use flotilla_simulator::scenario::Run;
 use flotilla_trace::{self as trace, Split, Trace, Verdict};
 
 const MANUAL: &str = include_str!("../../docs/own-raft.md");

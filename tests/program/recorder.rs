@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
 use flotilla_text::i18n::Lang;
 use flotilla_trace::{self as trace, CheckedRun, Evidence, FindingKind, Split};
 use serde_json::Value;

@@ -13,11 +13,11 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 const LAYERS: &[(&str, &str)] = &[
     (
         "crates/simulator/src",
-        "recent_vec sim check metrics explain scenario export",
+        "recent_vec clause sim check metrics scenario",
     ),
     (
-        "crates/simulator/src/explain",
-        "period wording observed facts state narration answer",
+        "crates/explain/src",
+        "period wording export observed facts state narration answer explainer explained further_answers",
     ),
     (
         "crates/cli/src",

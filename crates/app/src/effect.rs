@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use flotilla_simulator::export::Format;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
+use flotilla_explain::export::Format;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Moment;
 

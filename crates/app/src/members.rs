@@ -1,7 +1,7 @@
 //! Counts the voters, and follows a change of them by joint consensus through its two entries (§6).
 
+use flotilla_explain::facts::marks;
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet};
-use flotilla_simulator::explain::facts::marks;
 use flotilla_simulator::sim::{Server, World};
 
 use crate::session::view::{NodeView, RoleView};

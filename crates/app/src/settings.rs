@@ -3,8 +3,9 @@
 //! A step can change some of them during a run. The others need a new run, which takes the first kind over as prepared
 //! steps at time 0.
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeSet, Time};
-use flotilla_simulator::scenario::{Run, Scenario, Step, Verb};
+use flotilla_simulator::scenario::{Scenario, Step, Verb};
 use flotilla_simulator::sim::{Config, NetworkChange, NetworkConfig, ReadFrom};
 use flotilla_timeline::share::PREPARED_LINE;
 

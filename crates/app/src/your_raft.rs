@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, BareRun};
 use flotilla_trace::{self as trace, CheckedRun, FileError, Split};
 
 use crate::context::Context;
@@ -206,7 +206,7 @@ async fn check(
     let mut done = 0;
     let mut runs = Vec::new();
     for trace in read.runs {
-        let mut run = Run::of_trace(&trace);
+        let mut run = BareRun::of_trace(&trace);
         while run.advance(trace.end()) != Advance::Idle {
             done += 1;
             if done % SLICE == 0 {

@@ -4,17 +4,17 @@
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
-use flotilla_simulator::explain::wording::on_one_line;
-use flotilla_simulator::export::{Exporter, log_line};
+use flotilla_explain::export::{Exporter, log_line};
+use flotilla_explain::wording::on_one_line;
 use flotilla_simulator::metrics::MetricsCsv;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, Observer, RunState, Runner};
 use flotilla_text::i18n::Lang;
 use flotilla_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
 
 use super::files;
 
 /// Takes a run to its end, and records its events.
-pub fn to_end(mut run: Run, records: &mut [Record]) -> io::Result<Run> {
+pub fn to_end<O: Observer>(mut run: Runner<O>, records: &mut [Record]) -> io::Result<Runner<O>> {
     if records.is_empty() {
         run.run_to_end();
         return Ok(run);
@@ -96,7 +96,7 @@ impl Record {
         self.file.flush()
     }
 
-    fn begin(&mut self, run: &Run) -> io::Result<()> {
+    fn begin(&mut self, run: &RunState) -> io::Result<()> {
         let title = &run.scenario().title;
         let seed = run.world().seed();
         let heading = format!("# {}, seed {seed}\n", on_one_line(title));
@@ -118,7 +118,7 @@ impl Record {
         self.write()
     }
 
-    fn event(&mut self, run: &Run) -> io::Result<()> {
+    fn event(&mut self, run: &RunState) -> io::Result<()> {
         match &mut self.format {
             RecordFormat::Words => self.text += &log_line(run.world(), Lang::English),
             RecordFormat::Export(exporter) => exporter.event(run.world(), &mut self.text),
@@ -131,7 +131,7 @@ impl Record {
         self.write()
     }
 
-    fn end(&mut self, run: &Run) -> io::Result<()> {
+    fn end(&mut self, run: &RunState) -> io::Result<()> {
         if let RecordFormat::Metrics(metrics) = &mut self.format
             && let Some(metrics) = metrics.take()
         {

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
-use flotilla_simulator::explain::wording::on_one_line;
+use flotilla_explain::wording::on_one_line;
 use flotilla_simulator::scenario::Error;
 use flotilla_text::util::encoding::{Decoded, decode};
 

@@ -9,12 +9,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use flotilla_course as course;
 use flotilla_decision::check_figure;
 use flotilla_exam::StartFlaw;
+use flotilla_explain::export::{Exporter, Format};
+use flotilla_explain::wording::on_one_line;
+use flotilla_explain::{Explained, Run};
 use flotilla_simulator::check::{Linearizability, NotLinearizable};
-use flotilla_simulator::explain::wording::on_one_line;
-use flotilla_simulator::export::{Exporter, Format};
 use flotilla_simulator::scenario::lesson::Lesson;
 use flotilla_simulator::scenario::{
-    self, Failure, FailureReport, FigureScript, MAX_FILE_BYTES, RecountNote, Report, Run, Scenario,
+    self, BareRun, Failure, FailureReport, FigureScript, MAX_FILE_BYTES, RecountNote, Report,
+    RunState, Scenario,
 };
 use flotilla_text::i18n::{Lang, list_with_and};
 use flotilla_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
@@ -212,7 +214,7 @@ fn read(arguments: &RunArguments) -> Result<Vec<(String, Runnable)>, Vec<String>
 }
 
 /// A hint if the run ends before its load or its random faults do.
-pub fn cut_short(run: &Run) -> Option<String> {
+pub fn cut_short(run: &RunState) -> Option<String> {
     let verbs = run
         .cut_short()
         .map(|(verb, _)| format!("`{}`", verb.name()));
@@ -235,7 +237,7 @@ struct RunReport {
 }
 
 impl RunReport {
-    fn of(run: &Run, path: &str, asked: &RunArguments) -> Self {
+    fn of(run: &RunState, path: &str, asked: &RunArguments) -> Self {
         let file = &on_one_line(&path);
         let title = on_one_line(&run.scenario().title);
         let seed = run.world().seed();
@@ -260,7 +262,7 @@ impl RunReport {
             wrong += &format!("{file}: {}\n", flaw.say_cause(Lang::English));
         }
 
-        let mut text = if asked.json {
+        let text = if asked.json {
             Report::of(run, Some(path.into())).to_json() + "\n"
         } else {
             format!(
@@ -269,14 +271,6 @@ impl RunReport {
                 caveats(run)
             )
         };
-        if asked.story {
-            text += &run.story_text(Lang::English);
-        }
-        if asked.why {
-            text += &story::violation(run);
-            text += &why::open_matters(run);
-            text += &why::last_headline(run);
-        }
 
         Self {
             name: format!("seed {seed}"),
@@ -284,6 +278,37 @@ impl RunReport {
             wrong,
             text,
         }
+    }
+
+    /// Runs the scenario to its end. Explanations take a third of the time, so only a run that prints them has them.
+    fn of_seed(
+        scenario: &Arc<Scenario>,
+        seed: u64,
+        path: &str,
+        asked: &RunArguments,
+        records: &mut [Record],
+    ) -> io::Result<Self> {
+        if !asked.story && !asked.why {
+            let run = event_files::to_end(BareRun::new(scenario.clone(), seed), records)?;
+            return Ok(Self::of(&run, path, asked));
+        }
+
+        let mut run = Run::new(scenario.clone(), seed);
+        if asked.story {
+            run.keep_whole_story();
+        }
+        let run = &event_files::to_end(run, records)?;
+
+        let mut report = Self::of(run, path, asked);
+        if asked.story {
+            report.text += &run.story_text(Lang::English);
+        }
+        if asked.why {
+            report.text += &story::violation(run);
+            report.text += &why::open_matters(run);
+            report.text += &why::last_headline(run);
+        }
+        Ok(report)
     }
 
     fn of_figure(figure: &FigureScript, file: &str, arguments: &RunArguments) -> Self {
@@ -374,7 +399,7 @@ fn failure_lines(file: &str, failures: &[Failure]) -> String {
 }
 
 /// The limits of a run's verdict, each after a semicolon.
-fn caveats(run: &Run) -> String {
+fn caveats(run: &RunState) -> String {
     let mut text = cut_short(run).map_or_else(String::new, |why| format!("; {why}"));
     if StartFlaw::of(&run.scenario().config).is_some() {
         text += "; the starting state cannot occur in Raft";
@@ -554,13 +579,9 @@ fn take_all(
     let seeds = arguments.seeds(scenario);
     let bar = summary.progress.clone();
     let run = |seed, records: &mut [Record]| {
-        let mut run = Run::new(scenario.clone(), seed);
-        if arguments.story {
-            run.keep_whole_story();
-        }
-        let run = event_files::to_end(run, records)?;
+        let report = RunReport::of_seed(scenario, seed, file, arguments, records);
         bar.inc(1);
-        Ok(RunReport::of(&run, file, arguments))
+        report
     };
     let stopped = summary.stopped.clone();
     let goes_on = || !stopped.load(Ordering::Relaxed);

@@ -1,10 +1,10 @@
 //! Prints a run step by step, for `flotilla rules` and `flotilla run --why`.
 
+use flotilla_explain::wording::on_one_line;
 use flotilla_raft::{RuleChange, Time};
 use flotilla_rules::{Demonstration, RuleVerdict, Story, StoryEnding, definition, sentences};
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::explain::wording::on_one_line;
-use flotilla_simulator::scenario::Run;
+use flotilla_simulator::scenario::RunState;
 use flotilla_text::i18n::Lang;
 use itertools::join;
 
@@ -12,7 +12,7 @@ use itertools::join;
 const LINES_MAX: usize = 80;
 
 /// Tells how the run's violation came about. Empty if there is none.
-pub fn violation(run: &Run) -> String {
+pub fn violation(run: &RunState) -> String {
     if StoryEnding::of(run).is_none() {
         return String::new();
     }

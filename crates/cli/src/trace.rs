@@ -3,7 +3,7 @@
 use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
-use flotilla_simulator::scenario::{self, Report, Run, ViolationReport};
+use flotilla_simulator::scenario::{self, BareRun, Report, RunState, ViolationReport};
 use flotilla_text::i18n::Lang::English;
 use flotilla_trace::{
     self as trace, CheckOutcome, CheckedRun, FindingKind, MAX_TRACE_BYTES, RemarkText, SourceLine,
@@ -315,7 +315,7 @@ impl TraceInput {
         out: &mut impl Write,
         number: usize,
         checked: &CheckedRun,
-        run: &Run,
+        run: &RunState,
     ) -> io::Result<()> {
         let CheckedRun { trace, verdict, .. } = checked;
         let mut report = Report::of(run, Some(self.name()));
@@ -467,7 +467,7 @@ impl TraceInput {
                 }
             }
 
-            let run = event_files::to_end(Run::of_trace(trace), records)?;
+            let run = event_files::to_end(BareRun::of_trace(trace), records)?;
             let checked = CheckedRun::new(trace.clone(), &run);
             if !run.is_ok() || !checked.verdict.breaches.is_empty() {
                 *status = FAILED;

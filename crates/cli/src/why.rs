@@ -1,12 +1,13 @@
 //! `flotilla run --why`: explains the open matters at the end of a run.
 
+use flotilla_explain::answer::{Reasoning, WhyQuestion};
+use flotilla_explain::narration::{HeadlineQuestion, Sentence};
+use flotilla_explain::state::{Explanation, NodeWhy, Outlook, Subject};
+use flotilla_explain::wording::{Line, Reason, Rounded};
+use flotilla_explain::{Explained, Run, further_answers};
 use flotilla_raft::{LogIndex, NodeSet};
 use flotilla_rules::{answer_with_rules, quote_rules};
-use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
-use flotilla_simulator::explain::narration::{HeadlineQuestion, Sentence};
-use flotilla_simulator::explain::state::{Explanation, NodeWhy, Outlook, Subject};
-use flotilla_simulator::explain::wording::{Line, Reason, Rounded};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{ENDLESS, Outcome, Server};
 use flotilla_text::i18n::{Lang, list_with_and, paragraph};
 
@@ -249,7 +250,7 @@ pub fn last_headline(run: &Run) -> String {
     let reasoning = answer_with_rules(&replay, question.clone());
     text + &format!("  last headline: {sentence}{time}\n")
         + &answer(question, &reasoning, run)
-        + &further_answers(&reasoning, run, &mut asked)
+        + &further_text(&reasoning, run, &mut asked)
         + &recovery(run, *event).unwrap_or_default()
 }
 
@@ -287,7 +288,7 @@ fn setbacks(run: &Run, last_headline: &Sentence, asked: &mut Vec<u64>) -> String
         };
         last_answer = answer;
         asked.push(row.event);
-        text += &further_answers(&reasoning, run, asked);
+        text += &further_text(&reasoning, run, asked);
     }
 
     let more = setbacks.count();
@@ -315,9 +316,9 @@ const fn is_setback(sentence: &Sentence) -> bool {
     )
 }
 
-fn further_answers(reasoning: &Reasoning, run: &Run, asked: &mut Vec<u64>) -> String {
+fn further_text(reasoning: &Reasoning, run: &Run, asked: &mut Vec<u64>) -> String {
     let mut text = String::new();
-    for (cause, question, reasoning) in run.further_answers(reasoning, asked) {
+    for (cause, question, reasoning) in further_answers(run, reasoning, asked) {
         if let Some(occasion) = cause.occasion {
             let event = cause.say(run.script(), Lang::English);
             text += &format!("  earlier, at {}: {event}\n", occasion.at.rounded());

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Policy, Time};
 use flotilla_rules::{Clause, Judgement, RuleSet, THEOREMS, definition};
 use flotilla_simulator::check::{Property, Violation};
 use flotilla_simulator::scenario::lesson::{Attack, Card, ProofStep};
-use flotilla_simulator::scenario::{Expectation, ExpectedFact, Fact, Run, Scenario, all_hold};
+use flotilla_simulator::scenario::{Expectation, ExpectedFact, Fact, Scenario, all_hold};
 use flotilla_text::i18n::{Lang, paragraph};
 
 use super::play::PATIENCE;

@@ -4,10 +4,11 @@
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use flotilla_explain::Run;
+use flotilla_explain::wording::on_one_line;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::on_one_line;
 use flotilla_simulator::scenario::lesson::{Answer, Card, Lesson, Task};
-use flotilla_simulator::scenario::{Expectation, Failure, Run, Scenario, Step, all_hold};
+use flotilla_simulator::scenario::{Expectation, Failure, Scenario, Step, all_hold};
 use flotilla_text::i18n::Lang;
 
 use super::attack::check_step;

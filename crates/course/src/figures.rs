@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_simulator::scenario::lesson::RuleSwitch;
-use flotilla_simulator::scenario::{FigureChart, FigureLook, FigureRuns, FigureScript, Panel, Run};
+use flotilla_simulator::scenario::{FigureChart, FigureLook, FigureRuns, FigureScript, Panel};
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::{Presentation, SharedRun, Stop};
 use flotilla_timeline::{BranchId, Moment};

@@ -5,10 +5,11 @@ use std::fmt;
 use std::sync::Arc;
 
 use flotilla_exam::{Exercise, ExerciseId};
+use flotilla_explain::Run;
+use flotilla_explain::wording::on_one_line;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::on_one_line;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, Card, Task};
-use flotilla_simulator::scenario::{Advance, MAX_DURATION, Run, Scenario, Step, Verb, verb_name};
+use flotilla_simulator::scenario::{Advance, MAX_DURATION, Scenario, Step, Verb, verb_name};
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::at_once::at_once;
 use flotilla_timeline::share::SharedRun;

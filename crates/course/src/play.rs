@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::lesson::{Answer, Card, Phrase, Placeholders, Task};
 use flotilla_simulator::scenario::{
-    ConditionOutcome, Expectation, Run, Scenario, Step, TimedCondition, all_hold,
+    ConditionOutcome, Expectation, Scenario, Step, TimedCondition, all_hold,
 };
 
 /// The time that a goal gets after the last step of its task.

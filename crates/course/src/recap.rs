@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
+use flotilla_simulator::scenario::Scenario;
 use flotilla_simulator::scenario::lesson::{Card, Phrase, Task};
-use flotilla_simulator::scenario::{Run, Scenario};
 use toml::de::DeValue;
 
 use super::guide::{entries, phrase, string};

@@ -1,8 +1,9 @@
 //! One check of Figure 2: the values that a server compares, and what Raft demands for them.
 
+use flotilla_explain::wording::Principle;
 use flotilla_raft::{LogIndex, NodeId, Role, Term, VoteRefusal};
-use flotilla_simulator::explain::observed::Count;
-use flotilla_simulator::explain::wording::{Clause, Principle};
+use flotilla_simulator::check::Count;
+use flotilla_simulator::clause::Clause;
 use flotilla_text::i18n::catalogue;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,8 +1,8 @@
 //! All that one server did with one input.
 
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Message, Node, NodeId, Rule, Time};
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{LegEnd, World};
 

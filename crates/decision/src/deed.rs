@@ -3,9 +3,9 @@
 //!
 //! The core reports Raft's rules, but a changed rule may act without a report. So the reply and the state have the last word.
 
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::wording::Say;
 use flotilla_raft::{AppendResult, Body, HardState, LogIndex, NodeId, Rule, VoteRefusal};
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::wording::Say;
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, Server, World};
 use flotilla_text::i18n::{Lang, catalogue, say};
 

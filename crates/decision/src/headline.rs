@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use flotilla_explain::answer::WhyQuestion;
 use flotilla_raft::Rule;
-use flotilla_simulator::explain::answer::WhyQuestion;
 
 use crate::decision::Decision;
 

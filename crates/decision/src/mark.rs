@@ -1,8 +1,8 @@
 //! The deciding comparison, as the logs draw it: the things compared, and a line that says the result.
 
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::wording::Say;
 use flotilla_raft::{Entry, LogIndex, NodeId, Term};
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::wording::Say;
 use flotilla_simulator::sim::World;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};

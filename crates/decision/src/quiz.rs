@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use flotilla_raft::{AppendResult, Body, LogIndex, NodeId};
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::clause::Clause;
 use flotilla_simulator::scenario::DecisionKind;
 use flotilla_text::i18n::catalogue;
 

@@ -1,7 +1,8 @@
 //! Plays a copy of a run, and makes the decisions of its events.
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 
 use crate::decision::Decision;
 use crate::transition::{DecisionInput, Outgoing};

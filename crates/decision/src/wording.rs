@@ -3,9 +3,9 @@
 use std::cmp::Ordering;
 use std::fmt::Display;
 
+use flotilla_explain::wording::{Needed, Say, ServerGroup};
 use flotilla_raft::{AppendResult, Body, LogIndex, NodeId, NodeSet, Term, VoteRefusal};
-use flotilla_simulator::explain::observed::Count;
-use flotilla_simulator::explain::wording::{Needed, Say, ServerGroup};
+use flotilla_simulator::check::Count;
 use flotilla_text::i18n::{Lang, Translated, say, text};
 
 use crate::changes::VariableChange;

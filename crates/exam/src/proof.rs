@@ -10,12 +10,9 @@ mod usual;
 
 use director::Director;
 use flotilla_raft::{LogIndex, NodeId, Term};
-use flotilla_simulator::explain::wording::Rounded;
-use flotilla_simulator::scenario::{
-    Advance, ByNode, ExpectedLeader, ExpectedRole, Fact, Run, Scenario,
-};
+use flotilla_simulator::scenario::{BareRun, ByNode, ExpectedLeader, ExpectedRole, Fact, Scenario};
 use flotilla_simulator::sim::{Config, MessageSummary, Server, StartState, World};
-use flotilla_text::i18n::{Lang, list_with_and, say};
+use flotilla_text::i18n::{Lang, say};
 pub use repair::{Repair, RepairStep};
 pub use request::request;
 
@@ -41,7 +38,7 @@ pub fn can_run(logs: &Logs) -> bool {
     let config = starting_with(logs.all(), logs.highest_term());
     logs.partial().is_empty()
         && logs.all().iter().all(|log| log.is_sorted())
-        && Run::live(config, 1).monitor().is_safe()
+        && BareRun::live(config, 1).monitor().is_safe()
 }
 
 /// Returns `None` if the claim is false, or if the logs [cannot run](can_run).
@@ -82,60 +79,6 @@ pub fn scenario(logs: &Logs, claim: Claim, lang: Lang) -> Option<Scenario> {
         config.raft.max_inflight = 1;
         direct(config, logs, claim, &history, &title)
     })
-}
-
-/// Tells the run of a proof: each leader with the votes that it had counted when it won, and when the claim is proved.
-pub fn story(proof: &Scenario, claim: Option<Claim>, lang: Lang) -> Vec<String> {
-    let mut run = Run::new(proof.clone().into(), proof.seed);
-    let mut story = Vec::new();
-    let mut last_won_term = Term::ZERO;
-    while run.advance(proof.until) != Advance::Idle {
-        if let Some(leader) = run.world().leader()
-            && let Some(won) = run.witness().election(leader)
-            && won.term > last_won_term
-        {
-            let votes = won.votes;
-            last_won_term = won.term;
-            story.push(say!(
-                lang,
-                "At {time}, {leader} wins term {term}, elected by {voters}.",
-                time = won.at.rounded_in(lang),
-                leader,
-                term = won.term,
-                voters = list_with_and(votes.nodes().iter(), lang)
-            ));
-        }
-    }
-
-    if let Some(claim) = claim {
-        story.extend(conclusion(proof, claim, lang));
-    }
-    story
-}
-
-/// `None` if the last election already shows the claim.
-fn conclusion(proof: &Scenario, claim: Claim, lang: Lang) -> Option<String> {
-    let time = proof.until.rounded_in(lang);
-    match claim {
-        Claim::Occurs => Some(say!(
-            lang,
-            "At {time}, the servers have the logs of the question.",
-            time
-        )),
-        Claim::Lost(_) => Some(say!(
-            lang,
-            "At {time}, no server has the entry any more.",
-            time
-        )),
-        Claim::Committed(_) => Some(say!(lang, "At {time}, the entry is committed.", time)),
-        Claim::Loses(server) => Some(say!(
-            lang,
-            "At {time}, all replies have arrived, and {server} has no majority.",
-            time,
-            server
-        )),
-        Claim::Wins(_) => None,
-    }
 }
 
 /// The last term that had a leader. Some logs need one that left no entry.

@@ -1,11 +1,12 @@
 //! Completes an answer to *Why?* that blames changed rules. The simulator knows only their titles.
 
+use flotilla_explain::answer::{Cause, Reasoning, WhyQuestion, WhyTarget};
+use flotilla_explain::narration::{DeedReporter, Sentence};
+use flotilla_explain::observed::Occasion;
+use flotilla_explain::wording::{CauseNote, Reason};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Policy, Time};
-use flotilla_simulator::explain::answer::{Cause, Reasoning, WhyQuestion, WhyTarget};
-use flotilla_simulator::explain::narration::{DeedReporter, Sentence};
-use flotilla_simulator::explain::observed::{Initiator, Occasion};
-use flotilla_simulator::explain::wording::{CauseNote, Reason};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, BareRun, Initiator};
 use flotilla_text::i18n::Translated;
 
 use crate::demonstration::{Fork, with_rafts_rules};
@@ -14,7 +15,7 @@ use crate::{ChangedRule, QuorumSizes, RuleVerdict, definition};
 /// An answer looks for the fork among so many events from the start of the run.
 const FORK_EVENTS_MAX: u64 = 20_000;
 
-/// Like [`Run::answer`], but quotes the changed rules. For a harm, it adds what they can do, and where the run left Raft.
+/// Like [`Explained::answer`], but quotes the changed rules. For a harm, it adds what they can do, and where the run left Raft.
 pub fn answer_with_rules(run: &Run, target: impl Into<WhyTarget>) -> Reasoning {
     use WhyQuestion::{LostWrite, Violation, WrongResult};
     let target = target.into();
@@ -85,8 +86,8 @@ fn described(policy: Policy, run: &Run) -> impl Iterator<Item = (Reason, RuleVer
 /// The first deed that Raft would not have done then. `None` if the runs first differ by an omission, or only now.
 fn first_difference(run: &Run) -> Option<Cause> {
     let world = run.world();
-    let mut changed = Run::new(run.script().clone(), world.seed());
-    let mut twin = Run::new(with_rafts_rules(run.script()).into(), world.seed());
+    let mut changed = BareRun::new(run.script().clone(), world.seed());
+    let mut twin = BareRun::new(with_rafts_rules(run.script()).into(), world.seed());
     let last_event = world.events().saturating_sub(1).min(FORK_EVENTS_MAX);
     let (lines, events) = deeds(&mut changed, last_event, world.now());
     let (twin_lines, _) = deeds(&mut twin, u64::MAX, changed.world().now());
@@ -106,7 +107,7 @@ fn first_difference(run: &Run) -> Option<Cause> {
 }
 
 /// Plays a run, and returns its deeds and the number of each one's event.
-fn deeds(run: &mut Run, last_event: u64, until: Time) -> (Vec<(Time, Sentence)>, Vec<u64>) {
+fn deeds(run: &mut BareRun, last_event: u64, until: Time) -> (Vec<(Time, Sentence)>, Vec<u64>) {
     let mut reporter = DeedReporter::default();
     let mut deeds = Vec::new();
     run.extend();

@@ -3,9 +3,9 @@
 //! A verdict assumes fixed members and Figure 2 alone, with only the additions that the clause needs. The tests
 //! replay every run, and hunt with every change that is not unsafe.
 
+use flotilla_explain::wording::change_title;
 use flotilla_raft::RuleChange;
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::explain::wording::change_title;
 use flotilla_text::i18n::{Text, text};
 
 use crate::Clause;

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::narration::Sentence;
 use flotilla_raft::{Policy, Time};
 use flotilla_search::hunt::replay_to_harm;
-use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::scenario::{Run, Scenario, Verb};
+use flotilla_simulator::scenario::{BareRun, RunState, Scenario, Verb};
 
 use crate::story::Story;
 
@@ -30,7 +30,7 @@ pub struct Fork {
 
 impl Demonstration {
     /// Tells a finished run, and runs its twin.
-    pub fn of(run: &Run) -> Self {
+    pub fn of(run: &RunState) -> Self {
         let changed = Story::of(run);
         let twin = with_rafts_rules(&changed.scenario);
         Self::beside(changed, Story::of(&replay_to_harm(&twin).0))
@@ -48,7 +48,7 @@ impl Demonstration {
     /// Runs the scenario to its end first.
     pub(crate) fn of_scenario(scenario: Scenario) -> Self {
         let seed = scenario.seed;
-        let mut run = Run::new(Arc::new(scenario), seed);
+        let mut run = BareRun::new(Arc::new(scenario), seed);
         run.run_to_end();
         Self::of(&run)
     }

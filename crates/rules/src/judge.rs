@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 use flotilla_raft::{Policy, RuleChange, Span, Time};
 use flotilla_search::hunt::{FoundViolation, replay_to_harm};
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::scenario::{Run, Scenario, StartFlaw, Verb, parse};
+use flotilla_simulator::scenario::{BareRun, Scenario, StartFlaw, Verb, parse};
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
 use crate::catalogue::{ShownVerdict, definition, run_with_removal};
@@ -332,7 +332,7 @@ impl RuleSet {
         }
 
         let usual = self.usual_run();
-        let mut trial = Run::new(usual.clone().into(), usual.seed);
+        let mut trial = BareRun::of(usual.clone());
         trial.run_to(Time(usual.until.0 - 1));
         let mut servers = trial.world().servers().iter();
         !self.policy().has_quorums() && servers.all(|server| !server.log().is_empty())
@@ -460,7 +460,7 @@ fn up_to_sequel(scenario: &Scenario, first: Guarantee) -> Option<Scenario> {
     let Guarantee::Property(first) = first else {
         return None;
     };
-    let mut run = Run::new(scenario.clone().into(), scenario.seed);
+    let mut run = BareRun::of(scenario.clone());
     run.run_to(Time(scenario.until.0 - 1));
     let at = sequel(first, &run)?.at;
     let mut longer = scenario.clone();

@@ -27,7 +27,7 @@ pub use answer::{answer_with_rules, quote_rules};
 pub use argument::{ProofDamage, THEOREMS, Theorem, gist};
 pub use catalogue::{ChangeDefinition, changes_of, definition};
 pub use demonstration::{Demonstration, Fork};
-pub use flotilla_simulator::explain::wording::{Clause, ClauseGroup};
+pub use flotilla_simulator::clause::{Clause, ClauseGroup};
 pub use judge::{Judgement, JudgingProgress, RuleVerdict, SEARCH_RUNS};
 pub use plain_rule::plain_rule;
 pub use premise::Premise;

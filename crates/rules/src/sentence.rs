@@ -1,7 +1,7 @@
 //! Joins the lines in which several servers do the same thing at the same time.
 
+use flotilla_explain::narration::Sentence;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::narration::Sentence;
 use flotilla_text::i18n::Lang;
 
 /// One line of a story, or several that differ only in their server.

@@ -1,9 +1,9 @@
 //! Divides a demonstration into the pieces that a reader watches one at a time.
 
+use flotilla_explain::narration::Sentence;
+use flotilla_explain::wording::Line;
 use flotilla_raft::Time;
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::explain::wording::Line;
 use flotilla_text::i18n::{Lang, list, paragraph, say};
 
 use crate::demonstration::Demonstration;

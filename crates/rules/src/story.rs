@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::narration::{DeedReporter, Sentence};
+use flotilla_explain::wording::Line;
 use flotilla_raft::Time;
 use flotilla_search::hunt::{declared_harm, harm};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property, Violation};
-use flotilla_simulator::explain::narration::{DeedReporter, Sentence};
-use flotilla_simulator::explain::wording::Line;
-use flotilla_simulator::scenario::{Advance, NodeSelector, Run, Scenario, Verb};
+use flotilla_simulator::scenario::{Advance, BareRun, NodeSelector, RunState, Scenario, Verb};
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
 /// A caption omits a line that is among this many lines before it, such as the rejection of each heartbeat.
@@ -45,7 +45,7 @@ pub struct StoryEnding {
 
 impl Story {
     /// Runs the scenario of a finished run again, and tells it.
-    pub fn of(run: &Run) -> Self {
+    pub fn of(run: &RunState) -> Self {
         let seed = run.world().seed();
         let scenario = Arc::new(Scenario {
             seed,
@@ -56,7 +56,7 @@ impl Story {
             .as_ref()
             .map_or(run.world().events(), |ending| ending.event);
 
-        let mut again = Run::new(scenario.clone(), seed);
+        let mut again = BareRun::new(scenario.clone(), seed);
         let mut reporter = DeedReporter::default();
         let mut captions = Vec::new();
         let mut caption = StepCaption::without_lines(Time::ZERO, None);
@@ -140,7 +140,7 @@ impl StepCaption {
 
 impl StoryEnding {
     /// Returns `None` if the run has violated nothing so far.
-    pub fn of(run: &Run) -> Option<Self> {
+    pub fn of(run: &RunState) -> Option<Self> {
         let monitor = run.monitor();
         let violation = match declared_harm(run).or_else(|| harm(run)) {
             Some(Guarantee::Property(property)) => monitor
@@ -169,7 +169,7 @@ impl StoryEnding {
         })
     }
 
-    fn wrong_result(run: &Run) -> Option<Self> {
+    fn wrong_result(run: &RunState) -> Option<Self> {
         let Linearizability::Broken(broken) = run.monitor().linearizability() else {
             return None;
         };
@@ -216,7 +216,7 @@ impl StoryEnding {
 
 /// The later violation that a story also tells. A leader's deletion does its damage when the index is used again, or
 /// when the next leader lacks the entry.
-pub(crate) fn sequel(first: Property, run: &Run) -> Option<&Violation> {
+pub(crate) fn sequel(first: Property, run: &RunState) -> Option<&Violation> {
     if first != Property::LeaderAppendOnly {
         return None;
     }

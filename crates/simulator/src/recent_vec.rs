@@ -76,7 +76,7 @@ impl<T> RecentVec<T> {
     }
 
     /// The indices of the remembered elements, in order.
-    pub(crate) fn indices(&self) -> impl DoubleEndedIterator<Item = usize> {
+    pub fn indices(&self) -> impl DoubleEndedIterator<Item = usize> {
         let spared = self.spared.range(..self.begin()).map(|(&index, _)| index);
         spared.chain(self.begin()..self.len())
     }
@@ -99,18 +99,18 @@ impl<T> RecentVec<T> {
     /// Returns `true` once every `most` elements: the caller should then find out which elements it
     /// still needs, and call [`RecentVec::forget_before`]. From `most` to twice as many elements
     /// remain.
-    pub(crate) fn is_due(&self, most: usize) -> bool {
+    pub fn is_due(&self, most: usize) -> bool {
         self.own.len() >= most && self.len().is_multiple_of(most)
     }
 }
 
 impl<T: Clone> RecentVec<T> {
-    pub(crate) fn push(&mut self, element: T) {
+    pub fn push(&mut self, element: T) {
         self.own.push(element);
     }
 
     /// Returns `None` if the element is forgotten.
-    pub(crate) fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+    pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         match index.checked_sub(self.first) {
             Some(index) => self.own.get_mut(index),
             None if self.spared.contains_key(&index) => {
@@ -121,14 +121,14 @@ impl<T: Clone> RecentVec<T> {
     }
 
     /// Forgets the older half, unless it has elements from the index `needed` on.
-    pub(crate) fn forget_before(&mut self, needed: usize) {
+    pub fn forget_before(&mut self, needed: usize) {
         if needed >= self.first {
             self.forget_older_half([]);
         }
     }
 
     /// Forgets the older half, except the elements with these indices.
-    pub(crate) fn forget_older_half(&mut self, needed: impl IntoIterator<Item = usize>) {
+    pub fn forget_older_half(&mut self, needed: impl IntoIterator<Item = usize>) {
         let spared = self.copies_before(self.first, needed);
         let newer_half = Self {
             first: self.first,
@@ -142,7 +142,7 @@ impl<T: Clone> RecentVec<T> {
     }
 
     /// Forgets all but the last element and those with these indices.
-    pub(crate) fn keep_only(&mut self, needed: impl IntoIterator<Item = usize>) {
+    pub fn keep_only(&mut self, needed: impl IntoIterator<Item = usize>) {
         let spared = self.copies_before(self.len().saturating_sub(1), needed);
         self.keep_from(usize::MAX);
         self.spared = spared;
@@ -159,7 +159,7 @@ impl<T: Clone> RecentVec<T> {
     }
 
     /// Forgets the elements before the index `needed`, but always keeps the last one.
-    pub(crate) fn keep_from(&mut self, needed: usize) {
+    pub fn keep_from(&mut self, needed: usize) {
         let first = needed.min(self.len().saturating_sub(1)).max(self.begin());
         let kept = first..self.len();
         *self = Self {
@@ -172,7 +172,7 @@ impl<T: Clone> RecentVec<T> {
 
     /// Remembers again the forgotten elements that `later` still has. `later` must have grown from
     /// a clone of this vector.
-    pub(crate) fn recall(&mut self, later: &Self) {
+    pub fn recall(&mut self, later: &Self) {
         if later.begin() < self.begin() && later.len() >= self.first {
             self.keep_from(0);
             self.earlier = Some(Arc::new(later.clone()));

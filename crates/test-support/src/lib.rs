@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 pub use facts::assert_facts;
 use flotilla_raft::{NodeId, NodeSet, Time};
-use flotilla_simulator::scenario::{Advance, Run, Scenario, parse};
+use flotilla_simulator::scenario::{Advance, BareRun, Observer, Runner, Scenario, parse};
 use flotilla_simulator::sim::World;
 pub use keys::Keys;
 pub use test_seeds::{has_all_seeds, seeds};
@@ -74,19 +74,13 @@ pub fn names(folder: &str) -> BTreeSet<String> {
         .collect()
 }
 
-/// Uses the scenario's own seed.
-pub fn run_of(scenario: Arc<Scenario>) -> Run {
-    let seed = scenario.seed;
-    Run::new(scenario, seed)
-}
-
 #[track_caller]
-pub fn run(text: &str) -> Run {
-    run_of(scenario(text))
+pub fn run(text: &str) -> BareRun {
+    BareRun::of(scenario(text))
 }
 
 /// Runs to `end`, and calls `look` after every event.
-pub fn watch(run: &mut Run, end: Time, mut look: impl FnMut(&World)) {
+pub fn watch(run: &mut Runner<impl Observer>, end: Time, mut look: impl FnMut(&World)) {
     loop {
         match run.advance(end) {
             Advance::Event => look(run.world()),

@@ -3,10 +3,11 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
+use flotilla_explain::wording::{ClientDeed, EventLine};
 use flotilla_raft::{NodeId, NodeSet, Time};
-use flotilla_simulator::explain::wording::{ClientDeed, EventLine};
 use flotilla_simulator::metrics::Metrics;
-use flotilla_simulator::scenario::{MAX_DURATION, RoleHolders, Run, Scenario, Step, Target, Verb};
+use flotilla_simulator::scenario::{MAX_DURATION, RoleHolders, Scenario, Step, Target, Verb};
 use flotilla_simulator::sim::kv::ClientId;
 use flotilla_simulator::sim::{ClientEvent, ClientLetter, Happening, World};
 

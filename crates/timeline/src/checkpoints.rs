@@ -4,8 +4,8 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Run;
 
 /// Trades memory for the speed of journeys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,8 +1,8 @@
 //! The episodes of a branch, such as an election, a write or a crash. A phone's clock lists the last ones.
 
+use flotilla_explain::wording::Topic;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Topic;
-use flotilla_simulator::scenario::Run;
 
 /// At this number, the older half of the episodes is dropped.
 const KEPT_MAX: usize = 1 << 12;

@@ -1,7 +1,7 @@
 //! Lists the requests, faults and changes of members of a branch. The ribbon names them under its lane.
 
+use flotilla_explain::Run;
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Rule, Time};
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{Happening, OperationStep, Server, World};
 

@@ -6,9 +6,10 @@
 //! go backwards, so a backward search replays the last segment that may contain a match, notes the
 //! last match in it, and then travels there. Without a match, it tries an earlier segment.
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::metrics::FigureLine;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 
 use super::branch::Branch;
 use super::mark::{Before, MarkKind, MarkKinds, each_line, each_mark};

@@ -1,7 +1,7 @@
 //! The data for the time axis: a lane for each node with its role over time, and the marks of rare events.
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeId, NodeSet, Role, Term, Time};
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Aspect, Server, World};
 
 use super::mark::Mark;

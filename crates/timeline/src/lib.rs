@@ -8,7 +8,7 @@
 //!
 //! # Words
 //!
-//! - A **run** ([`Run`](flotilla_simulator::scenario::Run)) is a simulated cluster, its **world**, that follows
+//! - A **run** ([`Run`](flotilla_explain::Run)) is a simulated cluster, its **world**, that follows
 //!   a **script** ([`Scenario`](flotilla_simulator::scenario::Scenario)): settings, a seed, and timed **steps**
 //!   such as "crash S1". A **live** script has no end.
 //! - An **act** is a step that the user added, as opposed to a step from a scenario file.

@@ -1,8 +1,8 @@
 //! Marks: the events that a user can jump to, stop at, and see on the time axis.
 
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Rule, Time};
 use flotilla_simulator::metrics::FigureLine;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, OperationStep, Server, Site};
 
 use super::spacetime::Sign;
@@ -171,7 +171,7 @@ impl Before {
     }
 
     /// `false` if the tick was a step that left the world unchanged.
-    pub(super) const fn had_event(self, run: &Run) -> bool {
+    pub(super) fn had_event(self, run: &Run) -> bool {
         run.world().events() > self.events
     }
 }

@@ -1,7 +1,7 @@
 //! A position in a run, exact even if several events happen at the same simulated time.
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Run;
 
 /// A tick, and a time from that tick up to the next.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
@@ -12,7 +12,7 @@ pub struct Moment {
 }
 
 impl Moment {
-    pub const fn of(run: &Run) -> Self {
+    pub fn of(run: &Run) -> Self {
         Self {
             tick: run.ticks(),
             at: run.world().now(),

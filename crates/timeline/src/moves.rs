@@ -1,8 +1,8 @@
 //! Moves the playhead of a [`Timeline`]: seeking, searching, undo and redo. Each move only starts a
 //! journey, which the caller continues with [`Timeline::work`] until it ends.
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Run;
 
 use super::branch::Branch;
 use super::journey::{Destination, Direction, EventFilter, Journey, JourneyProgress};

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use flotilla_simulator::explain::wording::EventLine;
+use flotilla_explain::wording::EventLine;
 use flotilla_simulator::scenario::{Scenario, Step};
 
 use super::branch::{Branch, BranchId, ForkPoint, is_same_step};

@@ -7,8 +7,9 @@
 
 use std::collections::VecDeque;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Rule, Span, Term, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{
     Happening, LossCause, MessageHead, MessageSummary, OperationStep, World,
 };

@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Advance, Run, Scenario, Verb};
+use flotilla_simulator::scenario::{Advance, Scenario, Verb};
 use flotilla_simulator::sim::obstacle::Obstacle;
 
 use super::branch::{Branch, BranchId, ForkPoint};
@@ -415,7 +416,7 @@ impl Timeline {
     }
 
     /// The position of the playhead.
-    pub const fn moment(&self) -> Moment {
+    pub fn moment(&self) -> Moment {
         Moment::of(&self.run)
     }
 

@@ -2,8 +2,9 @@
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeSet, Span, Time};
-use flotilla_simulator::scenario::{Run, parse};
+use flotilla_simulator::scenario::parse;
 use flotilla_simulator::sim::{Action, Config, LoadConfig, OPERATIONS_KEPT, Probability};
 use flotilla_timeline::{Granularity, JourneyProgress, PlayOutcome, Timeline};
 use peak_alloc::PeakAlloc;

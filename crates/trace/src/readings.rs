@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use flotilla_raft::ObservedRole;
 use flotilla_simulator::check::{Detail, Property};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, BareRun};
 use flotilla_text::i18n::catalogue;
 
 use super::event::TraceEvent;
@@ -150,7 +150,7 @@ impl<P: AsyncFnMut(usize)> Readings<'_, P> {
             return Vec::new();
         };
         Arc::make_mut(&mut trace.recording).vouched = 0..u64::MAX;
-        let mut run = Run::of_trace(&trace);
+        let mut run = BareRun::of_trace(&trace);
         while run.advance(trace.end()) != Advance::Idle {
             if (run.world().events() as usize).is_multiple_of(SLICE_EVENTS) {
                 (self.pause)(self.done).await;

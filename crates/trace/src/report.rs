@@ -1,7 +1,7 @@
 //! The findings and the outcome of one run, in the order in which the program and the page show them.
 
 use flotilla_simulator::check::{Property, Suspects};
-use flotilla_simulator::scenario::Run;
+use flotilla_simulator::scenario::RunState;
 use flotilla_text::i18n::Lang;
 
 use super::probe::{Evidence, EvidenceTexts, FailureSign, RecordedFact};
@@ -214,7 +214,7 @@ pub struct CheckedRun {
 
 impl CheckedRun {
     /// `run` has replayed `trace` to its end.
-    pub fn new(trace: Trace, run: &Run) -> Self {
+    pub fn new(trace: Trace, run: &RunState) -> Self {
         let verdict = Verdict::of(&trace, run);
         let kinds = in_order(&trace, &verdict).into_iter();
         Self {

@@ -3,7 +3,7 @@
 
 use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_simulator::check::{Detail, Property, Suspects, Violation};
-use flotilla_simulator::scenario::Run;
+use flotilla_simulator::scenario::RunState;
 use flotilla_simulator::sim::{Observed, RecordedCommand, Recording};
 use flotilla_text::i18n::{Lang, add_sentence, catalogue, list, list_with_and};
 
@@ -164,7 +164,7 @@ pub struct Verdict {
 
 impl Verdict {
     /// `run` has replayed `trace` to its end.
-    pub fn of(trace: &Trace, run: &Run) -> Self {
+    pub fn of(trace: &Trace, run: &RunState) -> Self {
         let monitor = run.monitor();
         let uncertain = monitor.uncertain_violation();
         let mut violations = Vec::from_iter(monitor.violations());

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
 use flotilla_raft::{LogIndex, ObservedRole, Payload};
-use flotilla_simulator::scenario::{self, Advance, Run, Scenario};
+use flotilla_simulator::scenario::{self, Advance, BareRun, Scenario};
 use flotilla_simulator::sim;
 use flotilla_simulator::sim::kv::Operation;
 
@@ -21,7 +21,7 @@ pub fn with_wrong_rule(name: &str) -> Option<Arc<Scenario>> {
 
 /// Prints a line whenever a server starts or changes, and once a second. The scenario must not take snapshots.
 pub fn run(scenario: &Arc<Scenario>, seed: u64, out: &mut impl Write) {
-    let mut run = Run::new(scenario.clone(), seed);
+    let mut run = BareRun::new(scenario.clone(), seed);
     // The last line of each server, and `true` if the server was running then.
     let mut printed = BTreeMap::new();
     let mut last_second = 0;

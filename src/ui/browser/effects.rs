@@ -12,8 +12,7 @@ use crate::ui::widgets::hooks::{
     ANSWER, EDITOR_TEXT, EXERCISE_RESULT, RULE_VERDICT, draft_item, focus_new, why_button_id,
 };
 use crate::ui::widgets::link_field::LINK_FIELD;
-use crate::ui::widgets::manual;
-use crate::ui::widgets::{clipboard, dom, download, fetch};
+use crate::ui::widgets::{clipboard, dom, download, fetch, manual};
 
 pub(super) fn carry_out(effect: PageEffect, app: &AppHandle) {
     match effect {

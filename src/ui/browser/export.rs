@@ -2,8 +2,9 @@
 
 use flotilla_app::effect::EventsFormat;
 use flotilla_app::job::{Job, SLICE};
-use flotilla_simulator::export::{Exporter, log_line};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_explain::Run;
+use flotilla_explain::export::{Exporter, log_line};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::World;
 use flotilla_timeline::Moment;
 use js_sys::Array;

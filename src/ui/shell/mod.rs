@@ -30,10 +30,9 @@ use yew::prelude::*;
 use crate::ui::browser::{self, AppHandle};
 use crate::ui::places::teach::{grading, use_audience};
 use crate::ui::places::{self, learn};
-use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{CLUSTER, RULE_VERDICT, focus, focus_in_place, use_frames};
 use crate::ui::widgets::text::Lang;
-use crate::ui::widgets::turn_bar;
+use crate::ui::widgets::{dom, turn_bar};
 use crate::ui::workbench::pictures::printing;
 use crate::ui::workbench::use_workbench;
 

@@ -3,7 +3,7 @@
 use flotilla_app::Msg;
 use flotilla_app::effect::EventsFormat;
 use flotilla_app::job::JobKind;
-use flotilla_simulator::export::Format;
+use flotilla_explain::export::Format;
 use yew::prelude::*;
 
 use super::context::RunContext;

@@ -12,10 +12,10 @@ use flotilla_app::session::view::SafetyView;
 use flotilla_app::session::{Session, told_violation};
 use flotilla_app::settings::ClusterSettings;
 use flotilla_exam::StartFlaw;
+use flotilla_explain::wording::{Rounded, why_impossible};
 use flotilla_raft::{Policy, Time};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::check::{Linearizability, Property, Violation};
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::{RecountNote, Verb};
 use flotilla_simulator::sim::Config;
 use flotilla_text::i18n::list;
@@ -146,7 +146,7 @@ impl Checks {
             verdict: self
                 .texts
                 .not_linearizable(&broken.at.rounded_in(self.texts.lang())),
-            detail: broken.detail.reason(self.texts.lang()),
+            detail: why_impossible(&broken.detail, self.texts.lang()),
         })
     }
 

@@ -2,7 +2,7 @@
 
 use flotilla_course::challenge::LogChallenge;
 use flotilla_exam::{Claim, proof};
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
 use flotilla_text::i18n::say;
 use flotilla_timeline::share::{SharedRun, encode};
 

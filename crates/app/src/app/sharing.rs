@@ -1,7 +1,7 @@
 //! Copies links, and saves and exports the shown run.
 
 use flotilla_course::students_copy;
-use flotilla_simulator::export::Format;
+use flotilla_explain::export::Format;
 use flotilla_simulator::scenario::Scenario;
 use flotilla_timeline::share::{Lecture, ShareError, SharedRun, encode};
 

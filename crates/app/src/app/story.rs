@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_explain::{Explained, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Moment;
 

@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use flotilla_explain::facts::EntryStanding;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Span, Term};
-use flotilla_simulator::explain::facts::EntryStanding;
 use flotilla_simulator::scenario::lesson::RuleSwitch;
-use flotilla_simulator::scenario::{Advance, FigureScript, Run};
+use flotilla_simulator::scenario::{Advance, FigureScript};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{OperationRecord, Outcome, RequestState, Server, World};
 

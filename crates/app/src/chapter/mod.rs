@@ -7,9 +7,9 @@ use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
 use flotilla_course::Figure;
+use flotilla_explain::facts::CommitFact;
+use flotilla_explain::narration::Narration;
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Payload, Time};
-use flotilla_simulator::explain::facts::CommitFact;
-use flotilla_simulator::explain::narration::Narration;
 use flotilla_simulator::scenario::lesson::{Card, PicturePart, Placeholders, RuleSwitch};
 use flotilla_simulator::scenario::{FigureLook, FigureScript, Verb};
 use flotilla_simulator::sim::kv::Operation;

@@ -5,8 +5,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::Lang;
 
 use super::lettering::Lettering;

@@ -3,11 +3,11 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use flotilla_explain::Run;
+use flotilla_explain::facts::MissingResult;
+use flotilla_explain::wording::Rounded;
+pub use flotilla_explain::wording::command_with_result;
 use flotilla_raft::{NodeId, Time};
-use flotilla_simulator::explain::facts::MissingResult;
-use flotilla_simulator::explain::wording::Rounded;
-pub use flotilla_simulator::explain::wording::command_with_result;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::ClientId;
 use flotilla_simulator::sim::{OperationRecord, Outcome, World};
 use flotilla_text::i18n::{Lang, catalogue, list, width_in_letters};

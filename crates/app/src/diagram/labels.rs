@@ -1,9 +1,9 @@
 //! Says in a word or two what a server or a client did in an event.
 
 use flotilla_decision::{Deed, DeedVerb};
+use flotilla_explain::Run;
+use flotilla_explain::facts::MissingResult;
 use flotilla_raft::{NodeId, Rule};
-use flotilla_simulator::explain::facts::MissingResult;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{ClientEvent, ClientFinding, Happening, Host, OperationStep, World};
 use flotilla_text::i18n::{Lang, catalogue, labelled, list};
 

@@ -4,10 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use flotilla_explain::facts::EntryStanding;
+use flotilla_explain::wording::{Say, precedence_label};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::Time;
 use flotilla_simulator::check::{Disproof, Linearizability, Precedence};
-use flotilla_simulator::explain::facts::EntryStanding;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{OperationFailure, OperationRecord, Outcome, World};
 use flotilla_text::i18n::{Lang, say};
@@ -132,7 +133,7 @@ impl HistoryEvidence {
         let arrows = self.precedences().iter().map(|step| EvidenceArrow {
             from: step.ended.as_ref().map(|record| record.number),
             to: step.began.number,
-            label: Lettering::plain(step.label(lang)),
+            label: Lettering::plain(precedence_label(step, lang)),
         });
         arrows.collect()
     }

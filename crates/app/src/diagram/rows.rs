@@ -2,13 +2,12 @@
 
 use std::ops::Range;
 
-use flotilla_simulator::explain::facts::MissingResult;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
+use flotilla_explain::facts::MissingResult;
 use flotilla_simulator::sim::kv::ClientId;
 use flotilla_simulator::sim::{OperationRecord, World};
 
 use super::axis::AxisKey;
-
 use super::order::HistoryEvidence;
 
 /// A small window has room for so many rows, so these keep the order of their clients.

@@ -5,9 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use flotilla_decision::{Deed, DeedVerb, PriorState};
+use flotilla_explain::Run;
+use flotilla_explain::wording::Say;
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
-use flotilla_simulator::explain::wording::Say;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Flight, Happening, Host, LossCause, MessageHead, World};
 use flotilla_text::i18n::{Lang, paragraph};
 use flotilla_timeline::Branch;

@@ -2,16 +2,17 @@
 
 mod attempt;
 mod presented;
+mod proof_story;
 mod question;
 
 use std::rc::Rc;
-use std::sync::Arc;
 
 pub use attempt::{Attempt, ExerciseStage, MissingAnswer};
 use flotilla_exam::proof::{self, Repair};
 use flotilla_exam::{EntryId, ExerciseId, FIGURE_8, Kind, Logs, Practice};
+use flotilla_explain::Run;
 use flotilla_raft::{NodeId, Time};
-use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_simulator::scenario::{Advance, Scenario};
 use flotilla_text::i18n::Lang;
 pub(crate) use presented::set_scene;
 pub use question::{AnsweredLogs, Question, is_blank};
@@ -343,7 +344,7 @@ impl Exam {
             Proven::Claim(claim) => Some(claim),
             Proven::Reply | Proven::Repair(_) => None,
         };
-        let story = proof::story(&scenario, claim, cx.lang);
+        let story = proof_story::story(&scenario, claim, cx.lang);
         let story = story.iter().map(|sentence| logs.with_names(sentence));
         self.proof = Some(Proof {
             proven,
@@ -399,7 +400,7 @@ impl Exam {
 }
 
 fn last_event_time(scenario: &Scenario) -> Time {
-    let mut run = Run::new(Arc::new(scenario.clone()), scenario.seed);
+    let mut run = Run::of(scenario.clone());
     let mut last = Time::ZERO;
     loop {
         match run.advance(scenario.until) {

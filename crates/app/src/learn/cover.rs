@@ -4,9 +4,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use flotilla_course::{AnswerRun, CardMoment, FigureMoment, reseed};
+use flotilla_explain::Run;
 use flotilla_simulator::check::Violation;
 use flotilla_simulator::scenario::lesson::{PicturePart, Show};
-use flotilla_simulator::scenario::{Run, Scenario, parse};
+use flotilla_simulator::scenario::{Scenario, parse};
 
 use super::reading::LessonState;
 use crate::session::view::Scene;
@@ -86,13 +87,13 @@ fn of_answer(written: &Arc<Scenario>, shown: &AnswerRun) -> Option<CoverPicture>
 
 fn of_example(text: &str) -> Option<CoverPicture> {
     let scenario = Arc::new(parse(text).ok()?);
-    let mut run = Run::new(scenario.clone(), scenario.seed);
+    let mut run = Run::of(scenario.clone());
     run.run_to_end();
 
     // The picture shows the first violation, or else the end.
     let violation = run.monitor().violations().first().cloned();
     if let Some(violation) = &violation {
-        run = Run::new(scenario.clone(), scenario.seed);
+        run = Run::of(scenario.clone());
         run.run_to(violation.at);
     }
 

@@ -1,8 +1,8 @@
 //! The card of an experiment. Its run is as free as the lab's, and the student takes notes beside it.
 
 use flotilla_course::{KeptMoment, LabNotes};
+use flotilla_explain::narration::Situation;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::narration::Situation;
 use flotilla_simulator::scenario::Scenario;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::SharedRun;

@@ -8,9 +8,10 @@ use flotilla_course::draft::ReadyWorksheet;
 use flotilla_course::{
     AnswerRun, OpenCard, open, play_what_if, reached, reseed, settle, solve, students_copy,
 };
+use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, NodeId, Payload, Time};
 use flotilla_simulator::scenario::lesson::{Answer, Card, Lesson, Phrase, PicturePart, Show, Task};
-use flotilla_simulator::scenario::{Fact, NodeSelector, Run, Scenario, Verb, verb_name};
+use flotilla_simulator::scenario::{Fact, NodeSelector, Scenario, Verb, verb_name};
 use flotilla_simulator::sim::World;
 use flotilla_simulator::sim::kv::ClientId;
 use flotilla_text::i18n::Lang;

@@ -1,7 +1,8 @@
 //! Forecasts the race that the crash of a healthy leader would start.
 
+use flotilla_explain::Run;
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Verb;
 
 use super::{RaceLine, RaceOutcome, RaceResult};
 

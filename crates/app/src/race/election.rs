@@ -1,8 +1,8 @@
 //! Notes the elections in a copy of the run, and chooses the one that a forecast is about.
 
+use flotilla_explain::facts::ElectionStanding;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Configuration, MessageKind, NodeId, NodeSet, Role, Rule, Term, Time};
-use flotilla_simulator::explain::facts::ElectionStanding;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, Server, World};
 
 use super::RaceVote;

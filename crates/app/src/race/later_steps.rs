@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use flotilla_simulator::explain::wording::InWords;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
+use flotilla_explain::wording::InWords;
 use flotilla_text::i18n::Translated;
 
 use super::{RaceLine, RaceResult};

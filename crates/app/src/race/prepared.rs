@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use flotilla_course::Figure;
+use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Run, Verb, parse};
+use flotilla_simulator::scenario::{Verb, parse};
 use flotilla_timeline::share;
 
 const FILE: &str = include_str!("../../../../examples/scenarios/race.toml");

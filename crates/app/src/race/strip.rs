@@ -1,7 +1,8 @@
 //! The outcome of the race for every length of one timeout. It may change any number of times along the strip.
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeId, Span, Time};
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Verb;
 
 use super::{RaceLine, RaceOutcome, RaceResult, TimerLengths};
 

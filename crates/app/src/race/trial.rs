@@ -1,8 +1,9 @@
 //! Plays a copy of a run until its next leader is certain, and notes what the timers do.
 
+use flotilla_explain::facts::{ElectionStanding, marks};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Rule, Span, Term, Time};
-use flotilla_simulator::explain::facts::{ElectionStanding, marks};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{ArmedTimer, Happening, Server, World};
 
 use super::election::{RaceElections, term_of};

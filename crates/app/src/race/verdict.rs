@@ -1,9 +1,9 @@
 //! Judges what a trial has noted, and puts it in words.
 
+use flotilla_explain::Run;
+use flotilla_explain::facts::{ElectionStanding, MissingVotesCause};
+use flotilla_explain::wording::{InWords, Several, Share};
 use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
-use flotilla_simulator::explain::facts::{ElectionStanding, MissingVotesCause};
-use flotilla_simulator::explain::wording::{InWords, Several, Share};
-use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::{Translated, catalogue};
 
 use super::election::{RaceBallot, RaceElection};

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use flotilla_explain::Run;
 use flotilla_rules::{Demonstration, DemonstrationStop, Judgement, RuleVerdict};
 use flotilla_simulator::check::Suspects;
-use flotilla_simulator::scenario::{Run, Scenario};
+use flotilla_simulator::scenario::Scenario;
 use flotilla_text::i18n::{Lang, labelled, paragraph, say};
 use flotilla_timeline::share::{Presentation, SharedRun, Stop};
 use flotilla_timeline::{BranchId, Moment};
@@ -90,7 +91,7 @@ impl JudgedRules {
 
 fn start(demonstration: &Demonstration) -> Run {
     let scenario = &demonstration.changed.scenario;
-    Run::new(scenario.clone(), scenario.seed)
+    Run::of(scenario.clone())
 }
 
 fn scene_at(demonstration: &Demonstration, stop: &DemonstrationStop) -> Rc<Scene> {

@@ -4,14 +4,15 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use flotilla_decision::QuizAnswer;
+use flotilla_explain::Run;
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::narration::{Narration, StoryRow};
+use flotilla_explain::observed::Occasion;
 use flotilla_raft::{NodeId, Span, Time};
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::narration::{Narration, StoryRow};
-use flotilla_simulator::explain::observed::Occasion;
 use flotilla_simulator::scenario::lesson::{
     AllowedVerbs, Card, CardPicture, Focus, PicturePart, Show, Task,
 };
-use flotilla_simulator::scenario::{Expectation, NodeSelector, Run, Scenario, Verb};
+use flotilla_simulator::scenario::{Expectation, NodeSelector, Scenario, Verb};
 use flotilla_simulator::sim::{Config, Host};
 use flotilla_timeline::share::{Lecture, Presentation, SharedRun};
 use flotilla_timeline::{BranchId, EventFilter, MarkKinds, Moment, SearchTarget};

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, PicturePart};
-use flotilla_simulator::scenario::{Run, Scenario, Verb, verb_name};
+use flotilla_simulator::scenario::{Scenario, Verb, verb_name};
 use flotilla_timeline::Moment;
 
 use super::act::{CardRun, ChallengeMode};

@@ -1,10 +1,11 @@
 //! Collects the facts about the inspected subject: its fields, its explanation, its changes in the
 //! last event, and its history.
 
+use flotilla_explain::answer::Reasoning;
+use flotilla_explain::state::Subject;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet};
-use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::Server;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_timeline::inspect::{EntryHistory, Inspection, MessageHistory, changes, inspect};
@@ -48,7 +49,7 @@ impl Followed {
         }
     }
 
-    const fn ticks(&self) -> u64 {
+    fn ticks(&self) -> u64 {
         match self {
             Self::Way(way) => way.ticks(),
             Self::Past(past) => past.ticks(),

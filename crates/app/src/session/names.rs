@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use flotilla_exam::Logs;
+use flotilla_explain::wording::typeset;
 use flotilla_raft::{LogIndex, NodeId};
-use flotilla_simulator::explain::wording::typeset;
 use flotilla_text::i18n::Lang;
 
 use super::recorded::RecordedRun;

@@ -3,9 +3,10 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use flotilla_explain::Run;
+use flotilla_explain::narration::Narration;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::SharedRun;
 use flotilla_timeline::{Moment, Tempo, Timeline};

@@ -1,7 +1,7 @@
 //! The thing that the user has selected.
 
+use flotilla_explain::state::Subject;
 use flotilla_raft::{LogIndex, NodeId};
-use flotilla_simulator::explain::state::Subject;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Selection {

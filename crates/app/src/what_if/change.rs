@@ -1,9 +1,9 @@
 //! The one thing in which the second run of *What if…* differs.
 
+use flotilla_explain::answer::Cause;
+use flotilla_explain::wording::CauseNote;
 use flotilla_raft::{Policy, RuleChange, Span};
 use flotilla_rules::{Clause, ClauseGroup};
-use flotilla_simulator::explain::answer::Cause;
-use flotilla_simulator::explain::wording::CauseNote;
 use flotilla_simulator::scenario::settings::{Setting, of_table};
 use flotilla_simulator::scenario::{MAX_DURATION, Scenario, Step, Verb};
 use flotilla_simulator::sim::{Config, ReadMode, SpanRange};

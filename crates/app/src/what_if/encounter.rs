@@ -1,9 +1,8 @@
 //! Tells when the same action meets other circumstances in the second run.
 
+use flotilla_explain::Run;
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::{
-    Links, NodeSelector, NodeWord, Run, Selector, Step, Target, Verb,
-};
+use flotilla_simulator::scenario::{Links, NodeSelector, NodeWord, Selector, Step, Target, Verb};
 use flotilla_simulator::sim::Server;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;

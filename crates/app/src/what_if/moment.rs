@@ -1,7 +1,8 @@
 //! Finds the moment that a contrast is about.
 
+use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 
 use super::{ComparedSide, Contrast, RunFact, Survey};
 use crate::session::Session;

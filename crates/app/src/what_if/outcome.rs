@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::facts::{ClientKnowledge, EntryStanding};
+use flotilla_explain::observed::RemovedBy;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Term, Time};
 use flotilla_simulator::check::{Linearizability, Property};
-use flotilla_simulator::explain::facts::{ClientKnowledge, EntryStanding};
-use flotilla_simulator::explain::observed::RemovedBy;
 use flotilla_simulator::metrics::{Standstills, Total};
-use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_simulator::scenario::{Advance, Scenario};
 use flotilla_simulator::sim::Outcome;
 use flotilla_simulator::sim::kv::Operation;
 

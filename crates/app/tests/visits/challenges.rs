@@ -8,14 +8,15 @@ use flotilla_app::session::act::Act;
 use flotilla_app::{Msg, ReachMsg};
 use flotilla_course::challenge::{DeadEnd, achieved_any, action_count};
 use flotilla_course::{CHALLENGES, RULE_CHALLENGES, grade_link};
+use flotilla_explain::Run;
+use flotilla_explain::narration::Sentence;
+use flotilla_explain::wording::Line;
 use flotilla_raft::{LogIndex, Term, Time};
 use flotilla_rules::{RuleSet, RuleVerdict};
 use flotilla_simulator::check::Guarantee;
-use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::lesson::Task;
 use flotilla_simulator::scenario::{
-    Fact, InFlight, NodeSelector, Run, Selector, Step, Verb, parse, verb_name,
+    Fact, InFlight, NodeSelector, Selector, Step, Verb, parse, verb_name,
 };
 use flotilla_simulator::sim::{Config, LegEnd};
 use flotilla_timeline::share::decode;

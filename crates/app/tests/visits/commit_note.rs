@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::CommitNote;
+use flotilla_explain::Run;
+use flotilla_explain::facts::CommitFact;
 use flotilla_raft::{Entry, LogIndex, NodeSet, Payload, Policy, RuleChange, Term};
-use flotilla_simulator::explain::facts::CommitFact;
-use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_simulator::scenario::{Advance, Scenario};
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Server, World};
 use flotilla_text::i18n::Lang;
-use test_support::{Random, at_millis, file, names, run, run_of, scenario, seeds};
+use test_support::{Random, at_millis, file, names, scenario, seeds};
 
 use crate::browser::{Tab, project_file};
 
@@ -23,7 +24,7 @@ const WRITE: &str = "title = 'T'\nnetwork = { latency = '10ms' }\nstep = [
 
 #[test]
 fn sentence_follows_the_knowledge_of_a_write() {
-    let mut run = run(WRITE);
+    let mut run = Run::of(scenario(WRITE));
     run.run_to(at_millis(490));
     let mut sentences = vec![said(&run)];
     while run.advance(at_millis(950)) != Advance::Idle {
@@ -47,9 +48,9 @@ fn sentence_follows_the_knowledge_of_a_write() {
 
 #[test]
 fn command_that_stands_twice_is_named_by_its_index() {
-    let mut run = run("title = 'T'\nstep = [{ timeout = 'S1' },
+    let mut run = Run::of(scenario("title = 'T'\nstep = [{ timeout = 'S1' },
         { at = '300ms', put = { key = 'x', value = '1' } }, { at = '500ms', put = { key = 'x', value = '1' } },
-        { at = '900ms', crash = 'all' }]");
+        { at = '900ms', crash = 'all' }]"));
     run.run_to(at_millis(950));
     assert!(said(&run).unwrap().starts_with("Entry 3 is committed"));
 }
@@ -57,7 +58,9 @@ fn command_that_stands_twice_is_named_by_its_index() {
 #[test]
 fn figure_8_has_a_majority_but_no_commit() {
     let figure = project_file("course/figures/overwritten.toml");
-    let mut run = run(&figure[figure.find("title =").unwrap()..figure.find("[lesson]").unwrap()]);
+    let mut run = Run::of(scenario(
+        &figure[figure.find("title =").unwrap()..figure.find("[lesson]").unwrap()],
+    ));
     run.run_to(at_millis(425));
     assert_eq!(
         said(&run).unwrap(),
@@ -69,7 +72,9 @@ fn figure_8_has_a_majority_but_no_commit() {
 fn nothing_is_said_about_the_unknown_past_of_given_logs() {
     let logs = "[{ id = 'S1', term = 3, log = [2] }, { id = 'S2', term = 3, log = [2] }, { id = 'S3', term = 3 }]";
     assert_eq!(
-        said(&run(&format!("title = 'T'\nnodes = 3\nnode = {logs}"))),
+        said(&Run::of(scenario(&format!(
+            "title = 'T'\nnodes = 3\nnode = {logs}"
+        )))),
         None
     );
 }
@@ -100,16 +105,19 @@ fn sentences_until(mut run: Run, millis: u64) -> BTreeSet<String> {
 
 #[test]
 fn first_election_has_no_sentence() {
-    assert_eq!(sentences_until(run(WRITE), 490), BTreeSet::new());
+    assert_eq!(
+        sentences_until(Run::of(scenario(WRITE)), 490),
+        BTreeSet::new()
+    );
 }
 
 #[test]
 fn sentence_passes_over_a_no_op_to_a_given_entry() {
     let logs =
         "[{ id = 'S1', term = 2, log = [1] }, { id = 'S2', term = 2 }, { id = 'S3', term = 2 }]";
-    let run = run(&format!(
+    let run = Run::of(scenario(&format!(
         "title = 'T'\nnodes = 3\nnode = {logs}\nstep = [{{ timeout = 'S1' }}]"
-    ));
+    )));
     let sentences = sentences_until(run, 300);
     assert!(sentences.contains("Entry 1 is committed. Only S1 knows it now."));
     assert!(sentences.iter().all(|words| words.starts_with("Entry 1 ")));
@@ -117,9 +125,9 @@ fn sentence_passes_over_a_no_op_to_a_given_entry() {
 
 #[test]
 fn sentence_is_about_the_newest_late_majority() {
-    let mut run = run("title = 'T'\nraft.no_op = false\nnode = [
+    let mut run = Run::of(scenario("title = 'T'\nraft.no_op = false\nnode = [
         { id = 'S1', term = 2, log = [1, 1] }, { id = 'S2', term = 2 }, { id = 'S3', term = 2 }, { id = 'S4', term = 2 },
-        { id = 'S5', term = 2, log = [1] }]\nstep = [{ crash = 'S5' }, { timeout = 'S1' }]");
+        { id = 'S5', term = 2, log = [1] }]\nstep = [{ crash = 'S5' }, { timeout = 'S1' }]"));
     run.run_to(at_millis(500));
     assert_eq!(
         said(&run).unwrap(),
@@ -357,7 +365,7 @@ fn sentence_is_true_in_stormy_runs_under_any_rules() {
                 Policy::default().with(changes[seed as usize / 2 % changes.len()]);
         }
         let name = format!("seed {seed}, {:?}", script.config.raft.policy);
-        seen.extend(check_run(run_of(script.into()), &name));
+        seen.extend(check_run(Run::of(script), &name));
     }
     assert_eq!(seen.len(), 3, "{seen:?}");
 }
@@ -368,7 +376,7 @@ fn sentence_is_true_in_the_examples() {
         // The oracle does not know the past of given logs.
         let script = file(&name);
         if script.config.start.iter().all(|start| start.log.is_empty()) {
-            check_run(run_of(script), &name);
+            check_run(Run::of(script), &name);
         }
     }
 }

@@ -9,13 +9,14 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::{DecisionAct, DecisionView};
 use flotilla_decision::Decisions;
+use flotilla_explain::state::Subject;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{LogIndex, Time};
-use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{Happening, Host, Server};
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::spacetime::{LineEnd, SpaceTime};
-use test_support::{FOREVER, run, s};
+use test_support::{FOREVER, s};
 
 use crate::browser::{Tab, project_file};
 use crate::diagrams::played;
@@ -64,7 +65,7 @@ fn assert_changes_are_drawn(scenario: &str) {
         )
     };
 
-    let mut run = run(scenario);
+    let mut run = Run::of(test_support::scenario(scenario));
     loop {
         let before = Vec::from_iter(
             run.world()
@@ -122,7 +123,7 @@ fn heartbeat_that_deletes_does_not_overwrite() {
     let scenario = project_file("examples/wrong-rules/truncate-on-heartbeat.toml");
     assert!(labels(&messages(&scenario)).contains(&"deletes entries"));
 
-    let decision = Decisions::after(run(&scenario), 200, FOREVER)
+    let decision = Decisions::after(Run::of(test_support::scenario(&scenario)), 200, FOREVER)
         .find(|decision| decision.deviation().is_some())
         .unwrap();
     assert_eq!(

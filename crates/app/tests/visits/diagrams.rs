@@ -11,13 +11,14 @@ use flotilla_app::diagram::sequence::Sequence;
 use flotilla_app::diagram::spacing::lay_out;
 use flotilla_app::diagram::window::AxisWindow;
 use flotilla_app::session::names::ServerNames;
+use flotilla_explain::Run;
 use flotilla_raft::Time;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{Host, Outcome};
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Timeline;
 use flotilla_timeline::spacetime::{LineEnd, SpaceTime};
-use test_support::{at_millis, run, s};
+use test_support::{at_millis, s};
 
 use crate::browser::Tab;
 
@@ -25,7 +26,7 @@ const REPAIR: &str = include_str!("../../../../tests/data/two-leaders-and-repair
 const STALE_READ: &str = include_str!("../../../../examples/wrong-rules/read-without-quorum.toml");
 
 pub fn played(scenario: &str) -> Timeline {
-    let mut timeline = Timeline::new(run(scenario));
+    let mut timeline = Timeline::new(Run::of(test_support::scenario(scenario)));
     timeline.play(Time(u64::MAX), usize::MAX, &mut |_| {});
     timeline
 }

@@ -2,12 +2,13 @@
 
 use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
-use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
-use flotilla_simulator::explain::facts::WriteFate;
-use flotilla_simulator::explain::narration::FateQuestion;
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::explain::wording::Principle;
-use flotilla_simulator::scenario::{Run, parse};
+use flotilla_explain::answer::{Reasoning, WhyQuestion};
+use flotilla_explain::facts::WriteFate;
+use flotilla_explain::narration::FateQuestion;
+use flotilla_explain::state::Subject;
+use flotilla_explain::wording::Principle;
+use flotilla_explain::{Explained, Run};
+use flotilla_simulator::scenario::parse;
 use flotilla_simulator::sim::Config;
 use flotilla_text::i18n::Lang;
 use test_support::{Random, at_millis, seeds};
@@ -316,7 +317,7 @@ fn write_is_gone_only_after_its_overwrites() {
     let mut rows = rows.rows();
     let row = rows.rfind(|row| matches!(row.question, Some(WhyQuestion::Fate(_))));
     let row = row.unwrap();
-    let then = test_support::run_of(session.script().into()).at_event(row.event);
+    let then = Run::of(session.script()).at_event(row.event);
     assert_eq!(then.answer(row.question.clone().unwrap()), answer(&session));
     assert_names(
         &in_words(&answer(&session), &session),

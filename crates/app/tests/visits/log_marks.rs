@@ -4,9 +4,10 @@ use flotilla_app::Msg;
 use flotilla_app::rules::RulesUse;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::{LogView, RequestFlaw};
+use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, RuleChange, Term};
 use flotilla_rules::RuleSet;
-use flotilla_simulator::scenario::{Run, parse};
+use flotilla_simulator::scenario::parse;
 use flotilla_simulator::sim::kv::Response;
 use flotilla_simulator::sim::{Config, Outcome};
 

@@ -4,17 +4,15 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::effect::SiteFile;
-use flotilla_app::learn::{CardMsg, LearnMsg, NextAction, NextStop, PathPart};
+use flotilla_app::learn::{CardMsg, Choice, LearnMsg, NextAction, NextStop, PathPart};
 use flotilla_app::route::Route;
 use flotilla_course::draft::ReadyWorksheet;
-use flotilla_course::{CHAPTERS, LessonSeries, PATH, TOUR};
+use flotilla_course::{AnswerRun, CHAPTERS, CardMoment, LessonSeries, PATH, TOUR};
+use flotilla_text::i18n::Lang;
 
 use crate::browser::Tab;
 use crate::homework::press;
 use crate::progress_files::{delete, import};
-use flotilla_app::learn::Choice;
-use flotilla_course::{AnswerRun, CardMoment};
-use flotilla_text::i18n::Lang;
 
 /// Presses the main button until it leads away from the lessons. Returns the lessons on the way, and the last button's goal.
 fn go_through_lessons(tab: &mut Tab, first: &str) -> (Vec<String>, NextStop) {

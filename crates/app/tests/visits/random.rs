@@ -22,6 +22,7 @@ use flotilla_app::session::{RunId, Session};
 use flotilla_app::unsaved::UnsavedAnswer;
 use flotilla_course::all_lessons;
 use flotilla_exam::Claim;
+use flotilla_explain::Explained;
 use flotilla_simulator::scenario::{Step, Verb};
 use flotilla_simulator::sim::Config;
 use flotilla_text::i18n::Lang;

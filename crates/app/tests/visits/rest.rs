@@ -6,9 +6,10 @@ use flotilla_app::in_effect::{InEffect, move_far_away};
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::Remark;
 use flotilla_app::session::{FollowUp, Remedy, Session};
+use flotilla_explain::Run;
+use flotilla_explain::facts::{MissingResult, blocked_hint};
+use flotilla_explain::narration::Situation;
 use flotilla_raft::Span;
-use flotilla_simulator::explain::facts::{MissingResult, blocked_hint};
-use flotilla_simulator::explain::narration::Situation;
 use flotilla_simulator::scenario::{Verb, parse};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{Config, World};
@@ -176,7 +177,7 @@ fn later_win_has_no_wait() {
 #[test]
 fn violation_stands_even_under_a_load() {
     let scenario = project_file("examples/wrong-rules/truncate-on-heartbeat.toml");
-    let mut run = test_support::run(&scenario);
+    let mut run = Run::of(test_support::scenario(&scenario));
     run.run_to_end();
     let first = run.monitor().violations()[0].at;
 

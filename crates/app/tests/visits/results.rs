@@ -3,10 +3,11 @@
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::RequestView;
 use flotilla_app::session::{AskedQuestion, FollowUp, NextQuestion, Remedy, Session, WhyAct};
+use flotilla_explain::Explained;
+use flotilla_explain::facts::{MissingResult, WriteFate};
+use flotilla_explain::state::Subject;
+use flotilla_explain::wording::Principle;
 use flotilla_raft::{NodeId, NodeSet, Span};
-use flotilla_simulator::explain::facts::{MissingResult, WriteFate};
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::explain::wording::Principle;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{Config, Outcome};

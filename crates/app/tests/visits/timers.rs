@@ -9,9 +9,10 @@ use flotilla_app::race::{RaceLine, RaceOutcome, RaceResult, StripSegment};
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::{RunningTimer, TimerState};
 use flotilla_app::session::{AskedQuestion, DecisionAct, Session, TimerAct, WhyAct};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{NodeId, Rule, Span, Term, Time};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_simulator::scenario::{Advance, Run, Verb, parse, verb_name};
+use flotilla_simulator::scenario::{Advance, Verb, parse, verb_name};
 use flotilla_simulator::sim::Happening;
 use flotilla_text::i18n::Lang;
 use test_support::Random;
@@ -450,7 +451,9 @@ fn impossible_timer_step_says_why() {
             "timeouts are by hand",
         ),
     ] {
-        let mut run = test_support::run(&format!("title = 'T'\nstep = [{steps}]"));
+        let mut run = Run::of(test_support::scenario(&format!(
+            "title = 'T'\nstep = [{steps}]"
+        )));
         run.run_to_end();
         let message = &run.failures()[0].message;
         assert!(message.contains(reason), "{message}");
@@ -603,10 +606,10 @@ fn refused_pre_vote_says_why_and_what_becomes_of_the_term() {
             "S3 starts no election, but moves to term 2. S1 is already in a later term",
         ),
     ] {
-        let mut run = test_support::run(&format!(
+        let mut run = Run::of(test_support::scenario(&format!(
             "title = 'T'\nnodes = 3\nuntil = '700ms'\nraft = {{ pre_vote = true, heartbeat = '100ms' }}\nnetwork.latency = '2ms'\n\
             step = [{{ timeout = 'S1' }}, {steps}]"
-        ));
+        )));
         let mut headlines = BTreeSet::new();
         while run.advance(test_support::FOREVER) != Advance::Idle {
             headlines.insert(run.narration().say(Lang::English));
@@ -619,9 +622,9 @@ fn refused_pre_vote_says_why_and_what_becomes_of_the_term() {
 #[test]
 fn liveness_waits_for_a_long_chosen_timeout() {
     let step = "{ at = '10ms', timer = { node = 'S1', lasts = '40s' } }";
-    let mut run = test_support::run(&format!(
+    let mut run = Run::of(test_support::scenario(&format!(
         "title = 'T'\nnodes = 1\nuntil = '1s'\nstep = [{step}]"
-    ));
+    )));
     run.run_to_end();
     assert_eq!(run.failures(), []);
     assert_eq!(run.monitor().violations(), []);

@@ -5,10 +5,11 @@ use std::rc::Rc;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::SentenceEntry;
 use flotilla_app::session::{AskedQuestion, Session, WhyAct};
+use flotilla_explain::answer::{Reasoning, WhyQuestion};
+use flotilla_explain::narration::FateQuestion;
+use flotilla_explain::wording::{EntryFate, Principle};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::Span;
-use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
-use flotilla_simulator::explain::narration::FateQuestion;
-use flotilla_simulator::explain::wording::{EntryFate, Principle};
 use flotilla_simulator::scenario::{Verb, parse};
 use flotilla_simulator::sim::REQUESTS_MAX;
 use flotilla_simulator::sim::kv::Operation;
@@ -542,7 +543,7 @@ fn retry_of_a_committed_write_has_a_filled_chip() {
 
 #[test]
 fn command_in_a_card_has_the_colour_of_its_only_entry() {
-    let mut run = test_support::run(
+    let mut run = Run::of(test_support::scenario(
         "title = 'x=1 is written in two terms'
         nodes = 3
         step = [
@@ -551,7 +552,7 @@ fn command_in_a_card_has_the_colour_of_its_only_entry() {
             { at = '2s', transfer = 'S2' },
             { at = '3s', put = { key = 'x', value = '1' } },
         ]",
-    );
+    ));
     let mut chips = Vec::new();
     for millis in [900, 1_008, 1_900, 4_000] {
         run.run_to(at_millis(millis));

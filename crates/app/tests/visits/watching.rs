@@ -5,6 +5,7 @@ use flotilla_app::effect::WhyButton;
 use flotilla_app::host::Clock;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::{AskedQuestion, Session, WhyAct};
+use flotilla_explain::Run;
 use flotilla_raft::{MessageKind, Rule, Time};
 use flotilla_simulator::scenario::{Advance, Verb, parse};
 use flotilla_simulator::sim::{Happening, LegEnd};
@@ -105,7 +106,7 @@ fn untidy_run(seed: u64) -> String {
 
 /// The event of the first overwrite after each action.
 fn first_overwrites(scenario: &str) -> Vec<u64> {
-    let mut run = test_support::run(scenario);
+    let mut run = Run::of(test_support::scenario(scenario));
     let mut overwrites = Vec::new();
     while run.advance(test_support::FOREVER) != Advance::Idle {
         let mut happenings = run.world().happenings().iter();

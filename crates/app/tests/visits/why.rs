@@ -7,10 +7,10 @@ use flotilla_app::session::view::RequestFlaw;
 use flotilla_app::session::{AskedQuestion, DecisionView, WhyAct};
 use flotilla_course::AnswerTopic;
 use flotilla_decision::Operands;
+use flotilla_explain::answer::Reasoning;
+use flotilla_explain::state::Subject;
+use flotilla_explain::wording::{Principle, Reason};
 use flotilla_raft::{LogIndex, NodeId};
-use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::explain::wording::{Principle, Reason};
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Timeline;
 

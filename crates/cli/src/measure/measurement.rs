@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
+use flotilla_explain::wording::on_one_line;
 use flotilla_search::experiment::{Distribution, Experiment, Quantity, Unit};
-use flotilla_simulator::explain::wording::on_one_line;
 use flotilla_simulator::scenario::{Scenario, parse, write};
 use flotilla_timeline::share::{SharedRun, encode};
 use serde::{Deserialize, Serialize};

@@ -12,9 +12,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use flotilla_explain::wording::on_one_line;
 use flotilla_search::experiment::Experiment;
-use flotilla_simulator::explain::wording::on_one_line;
-use flotilla_simulator::scenario::{self, MAX_FILE_BYTES, Run, Scenario};
+use flotilla_simulator::scenario::{self, BareRun, MAX_FILE_BYTES, Scenario};
 use indicatif::{ParallelProgressIterator, ProgressBar};
 use rayon::prelude::*;
 
@@ -136,7 +136,7 @@ pub fn measure(arguments: &MeasureArguments) -> io::Result<u8> {
 
     let mut warnings = Vec::new();
     for (file, (_, scenario)) in &all {
-        let mut run = Run::new(Arc::new(scenario.clone()), *arguments.seeds.start());
+        let mut run = BareRun::new(Arc::new(scenario.clone()), *arguments.seeds.start());
         run.run_to_end();
         if let Some(warning) = cut_short(&run) {
             warnings.push(format!("{file}: {warning}"));

@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
+use flotilla_explain::wording::on_one_line;
 use flotilla_raft::Span;
 use flotilla_search::experiment::Unit;
-use flotilla_simulator::explain::wording::on_one_line;
 use flotilla_text::util::csv;
 use serde::Serialize;
 use serde_json::Value;

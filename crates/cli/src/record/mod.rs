@@ -13,7 +13,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, SystemTime};
 
 pub use diagnostic::message;
-use flotilla_simulator::scenario::Run;
+use flotilla_simulator::scenario::BareRun;
 use flotilla_trace::{self as trace, CheckedRun, MAX_TRACE_BYTES, Split};
 
 use super::files;
@@ -92,7 +92,7 @@ pub fn record(arguments: &RecordArguments) -> io::Result<u8> {
         Ok(file) => {
             let mut runs = Vec::new();
             for trace in file.runs {
-                let mut run = Run::of_trace(&trace);
+                let mut run = BareRun::of_trace(&trace);
                 run.run_to_end();
                 runs.push(CheckedRun::new(trace, &run));
             }

@@ -1,7 +1,8 @@
 //! The reasons why a run can no longer reach the goal of a challenge.
 
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Body, LogIndex, NodeId, Role, Term};
-use flotilla_simulator::scenario::{Expectation, ExpectedRole, Fact, NodeSelector, Run};
+use flotilla_simulator::scenario::{Expectation, ExpectedRole, Fact, NodeSelector};
 use flotilla_simulator::sim::{Flight, Server, World};
 use flotilla_text::i18n::{Lang, say};
 

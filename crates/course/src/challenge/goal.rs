@@ -1,9 +1,8 @@
 //! The parts of a challenge's goal, and how near a run is to it.
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeId, Term};
-use flotilla_simulator::scenario::{
-    ByNode, Expectation, ExpectedFact, Fact, NodeWord, Run, all_hold,
-};
+use flotilla_simulator::scenario::{ByNode, Expectation, ExpectedFact, Fact, NodeWord, all_hold};
 use flotilla_simulator::sim::{Server, World};
 
 use super::DeadEnd;

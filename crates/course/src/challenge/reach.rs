@@ -4,10 +4,11 @@
 
 use std::num::NonZeroU32;
 
+use flotilla_explain::Run;
 use flotilla_locales::key;
 use flotilla_raft::{Payload, Rule, Time};
 use flotilla_simulator::scenario::{
-    Advance, InFlight, RawTable, RawValue, Run, Scenario, Step, Verb, VerbKey, verb_name, write,
+    Advance, InFlight, RawTable, RawValue, Scenario, Step, Verb, VerbKey, verb_name, write,
 };
 use flotilla_simulator::sim::{Happening, LossCause, MessageHead, World};
 use flotilla_text::i18n::{Lang, list, say};

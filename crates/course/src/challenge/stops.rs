@@ -1,9 +1,10 @@
 //! The moments at which a challenge stands still. Every message is in flight at one of them at least, so the reader can
 //! decide the fate of each.
 
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::lesson::{Card, Task};
-use flotilla_simulator::scenario::{Advance, MAX_DURATION, Run};
+use flotilla_simulator::scenario::{Advance, MAX_DURATION};
 use flotilla_simulator::sim::{Flight, World};
 
 use crate::solve;

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Policy, Time};
 use flotilla_rules::{Demonstration, Story};
-use flotilla_simulator::scenario::{Run, Scenario};
+use flotilla_simulator::scenario::Scenario;
 
 pub struct Prevention {
     /// The reader's run beside its twin.

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_locales::key;
 use flotilla_raft::Span;
-use flotilla_simulator::scenario::{RawTable, RawValue, Run, Scenario};
+use flotilla_simulator::scenario::{RawTable, RawValue, Scenario};
 use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::{Lang, paragraph, say};
 use flotilla_timeline::share::{ShareError, SharedRun, encode};

@@ -2,10 +2,11 @@
 
 use std::sync::{Arc, OnceLock};
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, Card, Kind, Phrase, Points, Show};
 use flotilla_simulator::scenario::{
-    RawTable, RawValue, Run, Scenario, Verb, VerbKey, parse, with_comments_of, write,
+    RawTable, RawValue, Scenario, Verb, VerbKey, parse, with_comments_of, write,
 };
 use flotilla_text::i18n::{Lang, say};
 

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Body, Entry, LogIndex, NodeId, NodeSet, Role, Term, Time};
-use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_simulator::scenario::{Advance, Scenario};
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Happening, MessageSummary, Server, World};
 

@@ -6,9 +6,10 @@ use flotilla_course::{
     COURSE, CardMoment, LessonSeries, PATH, Recaps, all_lessons, feedback, open, reached,
     replacement, solve,
 };
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{LogIndex, Span};
 use flotilla_simulator::scenario::lesson::Task;
-use flotilla_simulator::scenario::{Expectation, Run, Scenario, parse, verb_name};
+use flotilla_simulator::scenario::{Expectation, Scenario, parse, verb_name};
 use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Tempo;

@@ -4,11 +4,12 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use flotilla_course::{all_lessons, check, lesson_about, open, reseed};
+use flotilla_explain::Run;
+use flotilla_explain::wording::event_line;
 use flotilla_raft::{RuleChange, Time};
 use flotilla_simulator::check::Property;
-use flotilla_simulator::explain::wording::event_line;
 use flotilla_simulator::scenario::lesson::{Phrase, Task};
-use flotilla_simulator::scenario::{Run, Scenario, Verb, parse, write};
+use flotilla_simulator::scenario::{Scenario, Verb, parse, write};
 use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::{SharedRun, decode, encode};

@@ -3,8 +3,9 @@
 use flotilla_chapter::{Block, Chapter, QuizBlock};
 use flotilla_course::CHAPTERS;
 use flotilla_exam::{Answers, Fate, Logs};
+use flotilla_explain::Run;
 use flotilla_raft::Term;
-use test_support::{run_of, s, scenario, set};
+use test_support::{s, scenario, set};
 
 use crate::chapter::course_file;
 
@@ -92,7 +93,7 @@ fn runs_end_as_the_right_answers_say() {
             let scenario = scenario(&file);
             assert_eq!(right_answer(quiz), scenario.title);
 
-            let mut run = run_of(scenario);
+            let mut run = Run::of(scenario);
             run.run_to_end();
             assert!(run.is_ok(), "{id}: {:?}", run.failures());
         }

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use flotilla_course::{COURSE, reseed};
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::lesson::Phrase;
 use flotilla_simulator::scenario::{Scenario, parse};
 use flotilla_text::i18n::Lang;

@@ -1,7 +1,7 @@
 //! A server starts an election, and counts its votes.
 
 use flotilla_raft::{Rule, Term};
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::clause::Clause;
 
 use super::list::Checklist;
 use crate::check::{Office, Operands, Refinement, Ruling};

@@ -1,7 +1,7 @@
 //! The receiver of AppendEntries (Figure 2) and of InstallSnapshot (Figure 13).
 
 use flotilla_raft::{AppendResult, Body, Entry, LogIndex, Rule, SnapshotChunk, Term};
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::clause::Clause;
 use flotilla_simulator::sim::kv::SharedCommand;
 
 use super::list::Checklist;

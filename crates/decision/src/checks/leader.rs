@@ -3,7 +3,7 @@
 use flotilla_raft::{
     AppendResult, Body, Configuration, InstallResult, LogIndex, Message, NodeId, Progress, Rule,
 };
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::clause::Clause;
 use flotilla_simulator::sim::kv::SharedCommand;
 
 use super::list::Checklist;

@@ -1,8 +1,8 @@
 //! Collects the checks of one event, and knows which of them are not reached.
 
 use flotilla_raft::{Configuration, Node, NodeId, NodeSet, Term};
-use flotilla_simulator::explain::observed::Count;
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::check::Count;
+use flotilla_simulator::clause::Clause;
 use flotilla_simulator::sim::kv::SharedCommand;
 
 use crate::check::{Office, Operands, Refinement, RuleCheck, Ruling};

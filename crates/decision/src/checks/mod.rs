@@ -7,7 +7,7 @@ mod list;
 mod voter;
 
 use flotilla_raft::{Body, Message, Rule, RuleChange};
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::clause::Clause;
 use flotilla_simulator::sim::kv::SharedCommand;
 pub(crate) use list::Checklist;
 

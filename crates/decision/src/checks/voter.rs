@@ -1,7 +1,7 @@
 //! The receiver of RequestVote (Figure 2) and of PreVote (dissertation §9.6).
 
 use flotilla_raft::{Body, LogIndex, Message, Rule, Term, VoteRefusal};
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::clause::Clause;
 use flotilla_simulator::sim::kv::SharedCommand;
 
 use super::list::Checklist;

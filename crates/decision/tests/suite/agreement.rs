@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use flotilla_decision::{Decision, Decisions, Office, Operands, Ruling, VariableChange};
+use flotilla_explain::Run;
 use flotilla_raft::{AppendResult, Body, LogIndex, NodeId, RuleChange};
 use flotilla_simulator::sim::World;
 use flotilla_text::i18n::Lang;
-use test_support::{FOREVER, file, names, run_of};
+use test_support::{FOREVER, file, names};
 
 use crate::runs::{chaotic, each_decision};
 
@@ -194,7 +195,7 @@ fn extensions_agree_with_the_core_and_are_named() {
     let chaos = (0..test_support::seeds(20))
         .zip(settings.iter().cycle())
         .map(|(seed, settings)| chaotic(settings, seed));
-    let examples = names("").into_iter().map(|name| run_of(file(&name)));
+    let examples = names("").into_iter().map(|name| Run::of(file(&name)));
 
     let mut named = BTreeSet::new();
     for run in chaos.chain(examples) {
@@ -234,7 +235,7 @@ fn changed_rules_agree_with_the_core() {
     }
     for name in names("wrong-rules") {
         println!("{name}");
-        each_decision(run_of(file(&name)), assert_agreement);
+        each_decision(Run::of(file(&name)), assert_agreement);
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use flotilla_decision::{Decision, Office, Operands, Quiz, QuizAnswer, Ruling};
 use flotilla_raft::{AppendResult, Body, LogIndex, Node, NodeId, NodeSet, Term};
-use flotilla_simulator::explain::observed::Count;
+use flotilla_simulator::check::Count;
 use flotilla_simulator::sim::kv::SharedCommand;
 
 use crate::runs::{chaotic, each_decision};

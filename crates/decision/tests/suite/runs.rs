@@ -1,7 +1,8 @@
 //! Seeded runs with random faults.
 
 use flotilla_decision::Decision;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_explain::Run;
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{Happening, World};
 use test_support::{FOREVER, scenario};
 

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Span, Term, Time};
 use flotilla_simulator::scenario::{
-    Advance, Expectation, ExpectedFact, Fact, InFlight, Run, Scenario, Step, Verb, parse, write,
+    Advance, BareRun, Expectation, ExpectedFact, Fact, InFlight, Scenario, Step, Verb, parse, write,
 };
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{Client, Config, Flight, MessageHead, SpanRange, World};
@@ -25,7 +25,7 @@ type LossFilter = Box<dyn Fn(&World, MessageHead) -> bool>;
 
 /// A method returns `None` when the script is over, because the run has reached the goal or cannot reach it.
 pub(super) struct Director<'a> {
-    run: Run,
+    run: BareRun,
     goal: &'a dyn Fn(&World) -> bool,
     is_lost: LossFilter,
 }
@@ -54,13 +54,13 @@ impl<'a> Director<'a> {
         config.proxy.latency = SpanRange::exactly(CLIENT_LATENCY);
         config.raft.no_op = false;
         Self {
-            run: Run::live(config, 1),
+            run: BareRun::live(config, 1),
             goal,
             is_lost: Box::new(|_, _| false),
         }
     }
 
-    pub(super) const fn world(&self) -> &World {
+    pub(super) fn world(&self) -> &World {
         self.run.world()
     }
 

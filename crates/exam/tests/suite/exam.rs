@@ -10,8 +10,9 @@ use std::sync::Arc;
 use flotilla_exam::{
     Answers, Claim, FIGURE_7, FIGURE_8, Fate, History, Logs, Possibility, fates, witness,
 };
+use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, Span, Term, Time};
-use flotilla_simulator::scenario::{Run, parse, write};
+use flotilla_simulator::scenario::{parse, write};
 use flotilla_text::i18n::Lang;
 use itertools::join;
 

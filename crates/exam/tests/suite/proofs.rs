@@ -1,15 +1,16 @@
 //! Saves each proof of an answer about logs as a scenario, reads it back, and runs it.
 
-use flotilla_exam::proof::{can_run, lab, request, scenario, story};
+use flotilla_exam::proof::{can_run, lab, request, scenario};
 use flotilla_exam::{
     Answers, Claim, EntryId, Exercise, ExerciseId, FIGURE_7, FIGURE_8, Fate, Kind, LEVELS, Logs,
     Marks,
 };
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{LogIndex, Term};
-use flotilla_simulator::scenario::{Advance, Report, Run, Scenario, write};
+use flotilla_simulator::scenario::{Advance, Report, Scenario, write};
 use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::Lang;
-use test_support::{FOREVER, Random, at_millis, run_of, s};
+use test_support::{FOREVER, Random, at_millis, s};
 
 fn read(text: &str) -> Logs {
     Logs::read(text).expect("these are logs")
@@ -45,7 +46,7 @@ fn final_logs(run: &Run) -> Vec<Vec<Term>> {
 }
 
 fn narration(proof: Scenario) -> Vec<String> {
-    let (mut run, mut lines) = (run_of(proof.into()), Vec::new());
+    let (mut run, mut lines) = (Run::of(proof), Vec::new());
     while run.advance(FOREVER) != Advance::Idle {
         lines.push(run.narration().sentence.to_string());
     }
@@ -188,7 +189,7 @@ fn usual_logs_come_about_without_faults() {
 #[test]
 fn lab_continues_in_a_new_term() {
     for (text, term) in [(FIGURE_8, 5), ("1 / 1 / 4", 6)] {
-        let mut run = run_of(lab(&read(text)).into());
+        let mut run = Run::of(lab(&read(text)));
         while run.world().leader().is_none() {
             run.advance(FOREVER);
         }
@@ -208,7 +209,7 @@ fn lab_shows_logs_that_cannot_run() {
     ] {
         let logs = read(text);
         assert_eq!(can_run(&logs), runs);
-        assert_eq!(final_logs(&run_of(lab(&logs).into())), logs.all());
+        assert_eq!(final_logs(&Run::of(lab(&logs))), logs.all());
     }
 }
 
@@ -231,24 +232,11 @@ fn real_follower_answers_as_the_exercise_says() {
 }
 
 #[test]
-fn story_names_as_many_voters_as_the_headline_counts() {
-    let proof = proof(&read("1 2 / 1 / 1 / 1 / 1"), Claim::Wins(s(1)));
-    assert_eq!(
-        story(&proof, None, Lang::English),
-        ["At 0.025 s, S1 wins term 3, elected by S1, S2 and S3."]
-    );
-}
-
-#[test]
 fn election_runs_without_the_servers_that_are_down() {
     let logs = read("1 2 (down) / 1 / 1");
     assert!(scenario(&logs, Claim::Wins(s(1)), Lang::English).is_none());
     let proof = proof(&logs, Claim::Wins(s(2)));
     assert!(!passed(&proof).world().servers()[0].is_up());
-    assert_eq!(
-        story(&proof, Some(Claim::Wins(s(2))), Lang::English),
-        ["At 0.025 s, S2 wins term 3, elected by S2 and S3."]
-    );
     let logs = read("1 2 (down) / 1 1 / 1");
     passed(&self::proof(&logs, Claim::Loses(s(3))));
     passed(&self::proof(&logs, Claim::Committed(entry(2, 2))));

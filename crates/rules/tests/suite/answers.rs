@@ -1,10 +1,10 @@
 //! *Why?* says what a changed rule has done.
 
+use flotilla_explain::answer::WhyQuestion::{LostWrite, Violation, WrongResult};
+use flotilla_explain::wording::{CauseNote, Reason};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::RuleChange;
 use flotilla_rules::{RuleSet, RuleVerdict, answer_with_rules, definition};
-use flotilla_simulator::explain::answer::WhyQuestion::{LostWrite, Violation, WrongResult};
-use flotilla_simulator::explain::wording::{CauseNote, Reason};
-use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::Lang;
 
 #[test]

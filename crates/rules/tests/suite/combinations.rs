@@ -2,11 +2,12 @@
 
 use std::ops::ControlFlow::{Break, Continue};
 
+use flotilla_explain::Run;
 use flotilla_raft::RuleChange;
 use flotilla_rules::{Judgement, JudgingProgress, RuleSet, RuleVerdict};
 use flotilla_search::hunt::harm;
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::scenario::{Run, Scenario};
+use flotilla_simulator::scenario::Scenario;
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::at_once::at_once;
 

@@ -1,8 +1,9 @@
 //! Tests the sizes of the quorums.
 
+use flotilla_explain::Run;
 use flotilla_raft::Policy;
 use flotilla_rules::{RuleSet, RuleVerdict};
-use flotilla_simulator::scenario::{Run, parse};
+use flotilla_simulator::scenario::parse;
 
 use crate::verdicts::assert_shows;
 

@@ -1,12 +1,13 @@
 //! Replays the verdict on every single change.
 
+use flotilla_explain::narration::Sentence;
+use flotilla_explain::wording::Line;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Policy, RuleChange};
 use flotilla_rules::{Clause, Demonstration, RuleSet, RuleVerdict, changes_of, sentences};
 use flotilla_search::hunt::harm;
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::explain::wording::Line;
-use flotilla_simulator::scenario::{Advance, Run, Scenario, StartFlaw, Verb, parse, write};
+use flotilla_simulator::scenario::{Advance, Scenario, StartFlaw, Verb, parse, write};
 use flotilla_simulator::sim::Probability;
 use flotilla_text::i18n::{Lang, paragraph};
 
@@ -135,9 +136,9 @@ fn change_is_suspected_once_it_alters_a_run() {
         let stored = shown.map(|shown| Scenario::clone(&shown.changed.scenario));
         let random = (1..=6).map(|seed| rules.hunt().hunt.run(seed).scenario().clone());
         for mut scenario in stored.into_iter().chain(random) {
-            let mut changed = Run::new(scenario.clone().into(), scenario.seed);
+            let mut changed = Run::of(scenario.clone());
             scenario.config.raft.policy = Policy::CORRECT;
-            let mut twin = Run::new(scenario.clone().into(), scenario.seed);
+            let mut twin = Run::of(scenario.clone());
             while changed.advance(scenario.until) != Advance::Idle
                 && !changed.witness().wrong_rules().contains(change)
             {

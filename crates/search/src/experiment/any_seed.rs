@@ -1,10 +1,8 @@
 //! Rewrites the steps that a user took in one run so that they make sense with any seed.
 
-use std::sync::Arc;
-
 use flotilla_raft::{NodeId, NodeSet, Time};
 use flotilla_simulator::scenario::{
-    Advance, Links, NodeSelector, NodeWord, Run, Scenario, Selector, Step, Target, Verb,
+    Advance, BareRun, Links, NodeSelector, NodeWord, Scenario, Selector, Step, Target, Verb,
 };
 use flotilla_simulator::sim::World;
 
@@ -14,7 +12,7 @@ use flotilla_simulator::sim::World;
 /// A node loses its name in all of these steps or in none, so that it stays one node. If a name remains, the node that
 /// led at the first step times out at the start. It then leads with any seed, and the names keep their roles.
 pub fn for_any_seed(scenario: &Scenario) -> Scenario {
-    let mut run = Run::new(Arc::new(scenario.clone()), scenario.seed);
+    let mut run = BareRun::of(scenario.clone());
     run.extend();
 
     // Steps at the very start only prepare the run, unless they choose its first leader.

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{Body, Payload, Span, Time};
 use flotilla_simulator::metrics::Total;
-use flotilla_simulator::scenario::{Expectation, Run, all_hold};
+use flotilla_simulator::scenario::{Expectation, RunState, all_hold};
 use flotilla_simulator::sim::kv::{Operation, SharedCommand};
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, OperationStep, World};
 
@@ -70,7 +70,7 @@ pub(super) struct RunMeter {
 }
 
 impl RunMeter {
-    pub(super) fn new(run: &Run) -> Self {
+    pub(super) fn new(run: &RunState) -> Self {
         let mut meter = Self {
             leader: LeaderMeter {
                 has_had_leader: false,
@@ -97,7 +97,7 @@ impl RunMeter {
     }
 
     /// Measures the last event of the run.
-    pub(super) fn observe(&mut self, run: &Run) {
+    pub(super) fn observe(&mut self, run: &RunState) {
         let world = run.world();
         let leaderless = self.leader.observe(world);
         self.add(Quantity::WithoutLeader, leaderless);
@@ -128,7 +128,7 @@ impl RunMeter {
         }
     }
 
-    fn observe_stretches(&mut self, run: &Run) {
+    fn observe_stretches(&mut self, run: &RunState) {
         let world = run.world();
         let holds = |moment: &Expectation| all_hold(&moment.items, world, run.monitor());
         for (measure, stretch) in run.scenario().measures.iter().zip(&mut self.stretches) {
@@ -144,7 +144,7 @@ impl RunMeter {
     }
 
     /// Returns the values of each [`Quantity`], and then of each stretch.
-    pub(super) fn end(mut self, run: &Run) -> impl Iterator<Item = RunValues> {
+    pub(super) fn end(mut self, run: &RunState) -> impl Iterator<Item = RunValues> {
         let world = run.world();
         let now = world.now();
         let tallies = run.tallies();

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 pub use any_seed::for_any_seed;
 pub use distribution::Distribution;
-use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_simulator::scenario::{Advance, BareRun, Scenario};
 use flotilla_text::i18n::{Lang, text};
 use meter::RunMeter;
 use serde::{Deserialize, Serialize};
@@ -114,7 +114,7 @@ impl Experiment {
 
     /// Runs and measures the scenario with this seed. It must be the scenario that was given to [`new`](Self::new).
     pub fn run(&mut self, scenario: &Arc<Scenario>, seed: u64) {
-        let mut run = Run::new(scenario.clone(), seed);
+        let mut run = BareRun::new(scenario.clone(), seed);
         let mut meter = RunMeter::new(&run);
         let until = scenario.until;
         loop {

@@ -2,8 +2,8 @@
 
 use flotilla_raft::{LogIndex, Time};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property, Violation};
-use flotilla_simulator::explain::wording::Clause;
-use flotilla_simulator::scenario::{Advance, Run, Verb};
+use flotilla_simulator::clause::Clause;
+use flotilla_simulator::scenario::{Advance, BareRun, RunState, Verb};
 use flotilla_simulator::sim::{Config, Probability, ReadMode};
 
 /// The additions to the paper's Figure 2 that a run uses. The default has none.
@@ -27,16 +27,19 @@ pub(super) enum Aim {
 }
 
 /// The first violation of a property of the paper's Figure 3, or a client's wrong result if that came earlier.
-pub fn harm(run: &Run) -> Option<Guarantee> {
+pub fn harm(run: &RunState) -> Option<Guarantee> {
     first_harm(run, run.monitor().violations().iter())
 }
 
 /// Like [`harm`], but Leader Completeness counts only for an entry that a server has declared committed.
-pub fn declared_harm(run: &Run) -> Option<Guarantee> {
+pub fn declared_harm(run: &RunState) -> Option<Guarantee> {
     first_harm(run, run.monitor().declared_violations())
 }
 
-fn first_harm<'r>(run: &Run, violations: impl Iterator<Item = &'r Violation>) -> Option<Guarantee> {
+fn first_harm<'r>(
+    run: &RunState,
+    violations: impl Iterator<Item = &'r Violation>,
+) -> Option<Guarantee> {
     let violations = violations.filter(|violation| violation.property.is_in_figure_3());
     let first = violations.min_by_key(|violation| (violation.event, violation.property));
     match (first, wrong_result(run)) {
@@ -48,7 +51,7 @@ fn first_harm<'r>(run: &Run, violations: impl Iterator<Item = &'r Violation>) ->
 }
 
 /// The event in which the client history stopped being linearizable.
-fn wrong_result(run: &Run) -> Option<u64> {
+fn wrong_result(run: &RunState) -> Option<u64> {
     let Linearizability::Broken(broken) = run.monitor().linearizability() else {
         return None;
     };
@@ -58,7 +61,7 @@ fn wrong_result(run: &Run) -> Option<u64> {
 
 impl Aim {
     /// The first violation of the run so far that the search looks for.
-    pub(super) fn first_violation(self, run: &Run) -> Option<Guarantee> {
+    pub(super) fn first_violation(self, run: &RunState) -> Option<Guarantee> {
         let mut violated = run
             .monitor()
             .violations()
@@ -78,7 +81,7 @@ impl Aim {
     }
 
     /// Runs all events before `at`, and stops early at a violation. Returns `true` if there is none.
-    pub(super) fn up_to(self, run: &mut Run, at: Time) -> bool {
+    pub(super) fn up_to(self, run: &mut BareRun, at: Time) -> bool {
         if at > run.world().now() {
             let before = Time(at.0 - 1);
             while self.first_violation(run).is_none() && run.advance(before) != Advance::Idle {}
@@ -90,7 +93,7 @@ impl Aim {
     }
 
     /// Runs to the end, or to a violation.
-    pub(super) fn finish(self, run: &mut Run) {
+    pub(super) fn finish(self, run: &mut BareRun) {
         if self.up_to(run, run.scenario().until) {
             run.run_to_end();
         }

@@ -2,7 +2,7 @@
 //! majority of them.
 
 use flotilla_raft::{NodeSet, Span};
-use flotilla_simulator::scenario::{Run, Selector, Verb, VerbKey};
+use flotilla_simulator::scenario::{BareRun, Selector, Verb, VerbKey};
 use flotilla_simulator::sim::{
     ClockRate, DiskConfig, NetworkConfig, NodeChange, Probability, Server, Stream, World,
 };
@@ -69,7 +69,7 @@ impl Ending {
     }
 
     /// Takes the steps, up to a violation.
-    pub(super) fn play(mut self, run: &mut Run) {
+    pub(super) fn play(mut self, run: &mut BareRun) {
         if self.kind == EndingKind::NewMembers && !self.change_members(run) {
             return;
         }
@@ -82,10 +82,10 @@ impl Ending {
     }
 
     /// Changes the members while one server, often the leader, hears nothing of it. Returns `false` at a violation.
-    fn change_members(&mut self, run: &mut Run) -> bool {
+    fn change_members(&mut self, run: &mut BareRun) -> bool {
         let timeout = run.world().config().raft.election_timeout.high();
         let aim = self.aim;
-        let wait = |run: &mut Run, span: Span| aim.up_to(run, run.world().now() + span);
+        let wait = |run: &mut BareRun, span: Span| aim.up_to(run, run.world().now() + span);
         mend(run, NodeSet::EMPTY);
         if !wait(run, timeout * ELECTION_TIMEOUTS) {
             return false;
@@ -133,7 +133,7 @@ impl Ending {
     }
 
     /// Crashes or pauses the servers that still run, or cuts them off: each alone or all together.
-    fn send_away(&mut self, run: &mut Run, away: NodeSet) {
+    fn send_away(&mut self, run: &mut BareRun, away: NodeSet) {
         let world = run.world();
         let Some(nodes) = those(world, |server| {
             away.contains(server.id()) && server.is_running()
@@ -152,7 +152,7 @@ impl Ending {
 }
 
 /// Repairs all links, clocks, disks and network conditions, and all servers but those that stay `away`.
-fn mend(run: &mut Run, away: NodeSet) {
+fn mend(run: &mut BareRun, away: NodeSet) {
     let world = run.world();
     let returns = |server: &Server| !away.contains(server.id());
     let mut network = world.config().network;
@@ -179,7 +179,7 @@ fn mend(run: &mut Run, away: NodeSet) {
     }
 }
 
-fn take(run: &mut Run, verb: Verb) {
+fn take(run: &mut BareRun, verb: Verb) {
     let taken = run.improvise(verb);
     invariant("the step fits the state of its servers", || taken.is_ok());
 }

@@ -2,7 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use flotilla_simulator::scenario::{Run, Scenario};
+use flotilla_simulator::scenario::{BareRun, Scenario};
 
 use super::aim::{Additions, Aim};
 use super::{FoundViolation, Hunt, Shrinking, replay, schedule};
@@ -36,7 +36,7 @@ impl HarmHunt {
 
 /// Runs a scenario up to its first [`harm`](super::harm) or its end, and returns the run and what it violates. The
 /// run's scenario lacks the steps that were impossible or came later.
-pub fn replay_to_harm(scenario: &Scenario) -> (Run, Option<FoundViolation>) {
+pub fn replay_to_harm(scenario: &Scenario) -> (BareRun, Option<FoundViolation>) {
     let aim = Aim::Harm(Additions::default());
     let run = replay::replay(scenario, aim);
     let find = aim

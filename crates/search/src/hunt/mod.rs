@@ -35,7 +35,7 @@ pub use aim::{Additions, declared_harm, harm};
 use flotilla_raft::{Policy, Span, Time};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property};
 use flotilla_simulator::scenario::{
-    Expectation, ExpectedFact, Fact, Run, Scenario, Step, Verb, write,
+    BareRun, Expectation, ExpectedFact, Fact, RunState, Scenario, Step, Verb, write,
 };
 pub use harm::{HarmHunt, replay_to_harm};
 pub use shrink::Shrinking;
@@ -76,14 +76,14 @@ impl Hunt {
     }
 
     /// Runs the schedule of a seed to its end or its first violation. The run's scenario has the drawn steps.
-    pub fn run(&self, seed: u64) -> Run {
+    pub fn run(&self, seed: u64) -> BareRun {
         schedule::run(self, Aim::AnyViolation, seed)
     }
 }
 
 impl FoundViolation {
     /// `run` must stand at the violation or at its end.
-    fn of(run: &Run, falls: Guarantee) -> Option<Self> {
+    fn of(run: &RunState, falls: Guarantee) -> Option<Self> {
         let monitor = run.monitor();
         let (at, detail) = match (falls, monitor.linearizability()) {
             (Guarantee::Property(property), _) => {
@@ -114,7 +114,7 @@ impl FoundViolation {
         let mut scenario = self.scenario.clone();
         scenario.title = self.title();
 
-        let mut run = Run::new(scenario.clone().into(), scenario.seed);
+        let mut run = BareRun::of(scenario.clone());
         run.run_to_end();
         let violations = run.monitor().violations().iter();
         let mut falls: Vec<_> = violations

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 
 use flotilla_raft::{MessageKind, NodeId, Span};
-use flotilla_simulator::scenario::{InFlight, Links, NodeSelector, Run, Selector, Verb};
+use flotilla_simulator::scenario::{BareRun, InFlight, Links, NodeSelector, Selector, Verb};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{ClockRate, NetworkChange, ReadMode, SpanRange, Stream};
 
@@ -23,7 +23,11 @@ pub(super) struct Plot {
 
 impl Plot {
     /// Draws a plot around the leader; `None` if there is no leader or no other node.
-    pub(super) fn new(verbs: &mut VerbSource, run: &mut Run, random: &mut Stream) -> Option<Self> {
+    pub(super) fn new(
+        verbs: &mut VerbSource,
+        run: &mut BareRun,
+        random: &mut Stream,
+    ) -> Option<Self> {
         let leader = run.world().leader()?;
         let mut others = ids(run.world());
         others.retain(|&id| id != leader);
@@ -53,7 +57,7 @@ impl Plot {
         self.acts.front().map(|(pause, _)| *pause)
     }
 
-    pub(super) fn next(&mut self, run: &mut Run) -> Option<Verb> {
+    pub(super) fn next(&mut self, run: &mut BareRun) -> Option<Verb> {
         let (_, mut verb) = self.acts.pop_front()?;
         // A step that will be skipped must not add a client.
         let can_be_done = verb.actions(run.world()).is_ok();
@@ -66,7 +70,7 @@ impl Plot {
     }
 
     /// Returns the run's client with the same number if it is free, or else the first free one.
-    fn run_client(&mut self, client: ClientId, run: &mut Run) -> ClientId {
+    fn run_client(&mut self, client: ClientId, run: &mut BareRun) -> ClientId {
         if let Some(&(_, run_client)) = self
             .clients
             .iter()
@@ -100,7 +104,7 @@ struct PlotBuilder<'a> {
     /// All but the leader, the successor first.
     others: Vec<NodeId>,
     verbs: &'a mut VerbSource,
-    run: &'a mut Run,
+    run: &'a mut BareRun,
     random: &'a mut Stream,
 }
 

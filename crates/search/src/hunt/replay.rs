@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use flotilla_simulator::scenario::{Run, Scenario, Verb};
+use flotilla_simulator::scenario::{BareRun, Scenario, Verb};
 use flotilla_simulator::sim::kv::ClientId;
 
 use super::aim::Aim;
 
 /// Runs the scenario and skips impossible steps, such as the restart of a running node. Stops at the first violation.
 /// Clients are renumbered in order of appearance, as the parser numbers them.
-pub(super) fn replay(scenario: &Scenario, aim: Aim) -> Run {
+pub(super) fn replay(scenario: &Scenario, aim: Aim) -> BareRun {
     let config = scenario.config.clone();
     let bare = Scenario::empty(&scenario.title, config, scenario.seed, scenario.until);
-    let mut run = Run::new(Arc::new(bare), scenario.seed);
+    let mut run = BareRun::new(Arc::new(bare), scenario.seed);
     let mut clients = Vec::new();
     for step in &scenario.steps {
         if !aim.up_to(&mut run, step.at) {
@@ -30,7 +30,7 @@ pub(super) fn replay(scenario: &Scenario, aim: Aim) -> Run {
 }
 
 /// Numbers clients in the order of their first appearance.
-fn renumbered(client: ClientId, known: &mut Vec<ClientId>, run: &mut Run) -> ClientId {
+fn renumbered(client: ClientId, known: &mut Vec<ClientId>, run: &mut BareRun) -> ClientId {
     let place = known.iter().position(|known| *known == client);
     let place = place.unwrap_or_else(|| {
         known.push(client);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use flotilla_raft::{MessageKind, Rule, Span, Time};
-use flotilla_simulator::scenario::{Advance, Run, Scenario, Step, Verb};
+use flotilla_simulator::scenario::{Advance, BareRun, Scenario, Step, Verb};
 use flotilla_simulator::sim::{Happening, Stream, World};
 
 use super::aim::Aim;
@@ -23,7 +23,7 @@ const WATCH_MAX: Span = Span::from_millis(600);
 const TRIES: usize = 8;
 
 /// Runs the schedule of a seed to its end or its first violation.
-pub(super) fn run(hunt: &Hunt, aim: Aim, seed: u64) -> Run {
+pub(super) fn run(hunt: &Hunt, aim: Aim, seed: u64) -> BareRun {
     let mut random = Stream::new(seed, "hunt", 0);
     let mut config = setting::config(&mut random, hunt);
     config.raft.append_once = seed.is_multiple_of(2);
@@ -37,7 +37,7 @@ pub(super) fn run(hunt: &Hunt, aim: Aim, seed: u64) -> Run {
     let until = calm + config.raft.election_timeout.high() * timeouts;
     let scenario = Scenario::empty(&title, config, seed, until);
     let mut schedule = Schedule {
-        run: Run::new(Arc::new(scenario), seed),
+        run: BareRun::new(Arc::new(scenario), seed),
         aim,
         random,
         bias,
@@ -54,7 +54,7 @@ pub(super) fn run(hunt: &Hunt, aim: Aim, seed: u64) -> Run {
 }
 
 struct Schedule {
-    run: Run,
+    run: BareRun,
     aim: Aim,
     random: Stream,
     bias: Bias,

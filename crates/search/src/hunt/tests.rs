@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use flotilla_simulator::scenario::{Run, parse, write};
+use flotilla_simulator::scenario::{BareRun, RunState, parse, write};
 use proptest::prelude::*;
 
 use super::Hunt;
 
 /// Writes a run as a scenario, parses it, and runs that.
-fn again(run: &Run) -> Run {
+fn again(run: &RunState) -> BareRun {
     let text = write(run.scenario());
     let scenario = parse(&text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"));
-    let mut again = Run::new(Arc::new(scenario), run.world().seed());
+    let mut again = BareRun::new(Arc::new(scenario), run.world().seed());
     again.run_to_end();
     again
 }

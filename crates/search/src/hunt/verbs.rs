@@ -4,7 +4,9 @@
 use std::sync::Arc;
 
 use flotilla_raft::{NodeId, Role};
-use flotilla_simulator::scenario::{InFlight, Links, NodeSelector, Run, Selector, Verb, VerbKey};
+use flotilla_simulator::scenario::{
+    BareRun, InFlight, Links, NodeSelector, Selector, Verb, VerbKey,
+};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{
     ClockRate, NetworkChange, NetworkConfig, Probability, Server, SpanRange, Stream, World,
@@ -68,7 +70,7 @@ impl VerbSource {
     pub(super) fn draw(
         &mut self,
         kind: VerbKey,
-        run: &mut Run,
+        run: &mut BareRun,
         random: &mut Stream,
     ) -> Option<Verb> {
         if let Some(operation) = self.operation(kind, random) {
@@ -178,7 +180,7 @@ pub(super) fn difference(from: NetworkConfig, to: NetworkConfig) -> NetworkChang
 }
 
 /// Draws an existing client, or the next new one.
-fn client(run: &mut Run, random: &mut Stream) -> ClientId {
+fn client(run: &mut BareRun, random: &mut Stream) -> ClientId {
     let existing = run.scenario().clients.len() as u64;
     let number = random.below((existing + 1).min(CLIENTS_MAX)) + 1;
     run.client_named(&format!("c{number}"))

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use flotilla_raft::Rule;
 use flotilla_search::experiment::{Experiment, Quantity, for_any_seed};
-use flotilla_simulator::scenario::{Run, Scenario, Verb};
+use flotilla_simulator::scenario::{BareRun, Scenario, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{Config, Happening};
 use test_support::{FOREVER, at_millis, scenario, watch};
@@ -41,7 +41,7 @@ fn leaderless_time_matches_events() {
         parts[seed as usize % 3].run(&scenario, seed);
         let mut crashed = None;
         watch(
-            &mut Run::new(Arc::clone(&scenario), seed),
+            &mut BareRun::new(Arc::clone(&scenario), seed),
             FOREVER,
             |world| {
                 for happening in world.happenings() {
@@ -86,7 +86,7 @@ fn leaderless_time_matches_events() {
 
 #[test]
 fn recorded_leader_actions_target_current_leader() {
-    let mut run = Run::live(Config::default(), 5);
+    let mut run = BareRun::live(Config::default(), 5);
     run.run_to(at_millis(2_000));
     let leader = run.world().leader().expect("one leads");
     run.improvise(Verb::Crash(leader.into())).expect("it is up");
@@ -110,7 +110,7 @@ fn recorded_leader_actions_target_current_leader() {
 #[test]
 fn client_stays_beside_the_isolated_leader_with_any_seed() {
     for (wait, is_prepared) in [(0, false), (1_000, false), (1_000, true)] {
-        let mut run = Run::live(Config::fresh(), 5);
+        let mut run = BareRun::live(Config::fresh(), 5);
         if is_prepared {
             run.improvise(Verb::AutoRetry(false))
                 .expect("it is a setting");
@@ -131,7 +131,7 @@ fn client_stays_beside_the_isolated_leader_with_any_seed() {
 
         let general = Arc::new(for_any_seed(run.script()));
         for seed in 1..=30 {
-            let mut again = Run::new(general.clone(), seed);
+            let mut again = BareRun::new(general.clone(), seed);
             again.run_to(at_millis(5_000));
             let world = again.world();
             let asked = world

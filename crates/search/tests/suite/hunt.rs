@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use flotilla_raft::{Policy, RuleChange};
 use flotilla_search::hunt::{FoundViolation, Hunt};
-use flotilla_simulator::scenario::{Run, parse};
+use flotilla_simulator::scenario::{BareRun, parse};
 use test_support::{seeds, wrong_rules};
 
 /// Number of schedules for the correct core. Longer hunts are started by hand.
@@ -74,7 +74,7 @@ fn is_found_and_shrunk(mutant: RuleChange, seeds: RangeInclusive<u64>) {
     assert!(shrunk.steps() <= STEPS_MAX, "{mutant}:\n{text}");
     assert_eq!(shrunk.falls, find.falls, "{mutant}:\n{text}");
     let scenario = parse(&text).unwrap_or_else(|errors| panic!("{mutant}: {errors:?}\n{text}"));
-    let mut run = Run::new(Arc::new(scenario), shrunk.seed);
+    let mut run = BareRun::new(Arc::new(scenario), shrunk.seed);
     run.run_to_end();
     assert!(run.is_ok(), "{mutant}: {:?}\n{text}", run.failures());
 }

@@ -14,7 +14,7 @@ const COPIES: usize = 64;
 
 /// The terms of the first entries of a log. It only grows.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct TermPrefix {
+pub struct TermPrefix {
     pub last: LogIndex,
     /// In the order of the log.
     terms: SharedVec<TermStart>,
@@ -30,7 +30,7 @@ struct TermStart {
 
 impl TermPrefix {
     /// Adds the entries of `log` after the last one, up to `last`.
-    pub(crate) fn extend(&mut self, log: &Log<SharedCommand>, last: LogIndex) {
+    pub fn extend(&mut self, log: &Log<SharedCommand>, last: LogIndex) {
         for index in (self.last.0 + 1..=last.0).map(LogIndex) {
             let last_term = self.terms.last().map(|start| start.term);
             if let Some(term) = log.term_at(index)
@@ -46,13 +46,13 @@ impl TermPrefix {
         self.last = self.last.max(last);
     }
 
-    pub(crate) fn term_at(&self, index: LogIndex) -> Option<Term> {
+    pub fn term_at(&self, index: LogIndex) -> Option<Term> {
         let start = self.terms.get(self.terms_up_to(index).checked_sub(1)?)?;
         (index <= self.last).then_some(start.term)
     }
 
     /// `true` if the prefix got this entry only together with one of a later term.
-    pub(crate) fn came_with_later_term(&self, index: LogIndex) -> bool {
+    pub fn came_with_later_term(&self, index: LogIndex) -> bool {
         let next = self.terms.get(self.terms_up_to(index));
         next.is_some_and(|next| next.previous_last < index)
     }
@@ -104,7 +104,7 @@ impl OwnTermCopy {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct CommittedEntries {
+pub struct CommittedEntries {
     pub prefix: TermPrefix,
     /// The copies of entries after the `prefix`. A copy still counts when its server has moved to a later term.
     copies: Vec<OwnTermCopy>,
@@ -112,7 +112,7 @@ pub(crate) struct CommittedEntries {
 
 impl CommittedEntries {
     /// Takes the scenario's word for each `commit`, and counts the logs that end in their server's term.
-    pub(crate) fn at_start(world: &World) -> Self {
+    pub fn at_start(world: &World) -> Self {
         let mut committed = Self::default();
         for start in &world.config().start {
             if let Some(server) = world.server(start.id) {
@@ -125,7 +125,7 @@ impl CommittedEntries {
 
     /// Counts the copies that this happening of the world's last event may have changed.
     #[inline]
-    pub(crate) fn look(&mut self, world: &World, happening: &Happening) {
+    pub fn look(&mut self, world: &World, happening: &Happening) {
         if let Happening::Wrote {
             node, log: Some(_), ..
         }
@@ -138,7 +138,7 @@ impl CommittedEntries {
     }
 
     /// The index and the term of the last committed entry.
-    pub(crate) fn last(&self) -> Option<(LogIndex, Term)> {
+    pub fn last(&self) -> Option<(LogIndex, Term)> {
         let index = self.prefix.last;
         Some((index, self.prefix.term_at(index)?))
     }

@@ -24,7 +24,7 @@ impl Count {
     }
 
     /// Counts the copies of an entry against the number that a commit needs by the rules in force.
-    pub(crate) const fn of_copies(holders: NodeSet, of: Configuration, policy: Policy) -> Self {
+    pub const fn of_copies(holders: NodeSet, of: Configuration, policy: Policy) -> Self {
         Self {
             takes_all: policy.contains(RuleChange::CommitNeedsAll),
             ..Self::new(holders, of.with_quorums_of(policy).for_commits())
@@ -32,7 +32,7 @@ impl Count {
     }
 
     /// The voters whose copies of an entry a leader counts.
-    pub(crate) fn by_leader(leader: &Node<SharedCommand>, index: LogIndex) -> Self {
+    pub fn by_leader(leader: &Node<SharedCommand>, index: LogIndex) -> Self {
         let electorate = leader.configuration().electorate();
         let holders = electorate
             .iter()
@@ -53,7 +53,7 @@ impl Count {
     }
 
     /// Counts servers against the number that ends a request's wait. A round of heartbeats commits nothing.
-    pub(crate) const fn for_wait(
+    pub const fn for_wait(
         wait: RequestWait,
         nodes: NodeSet,
         of: Configuration,
@@ -70,7 +70,7 @@ impl Count {
     }
 
     /// Counts other servers in the same way.
-    pub(crate) const fn with_nodes(self, nodes: NodeSet) -> Self {
+    pub const fn with_nodes(self, nodes: NodeSet) -> Self {
         Self {
             nodes: nodes.intersection(self.of.electorate()),
             ..self
@@ -78,7 +78,7 @@ impl Count {
     }
 
     /// `true` if they are a majority, whatever the rules in force demand.
-    pub(crate) const fn is_majority(&self) -> bool {
+    pub const fn is_majority(&self) -> bool {
         self.of.by_majority().is_quorum(self.nodes)
     }
 
@@ -110,12 +110,12 @@ impl Count {
 pub struct QuorumSize(Configuration, bool);
 
 impl QuorumSize {
-    pub(crate) const fn of(&self) -> &Configuration {
+    pub const fn of(&self) -> &Configuration {
         &self.0
     }
 
     /// The number of these voters that a quorum has.
-    pub(crate) const fn among(self, voters: NodeSet) -> usize {
+    pub const fn among(self, voters: NodeSet) -> usize {
         if self.1 {
             voters.len()
         } else {

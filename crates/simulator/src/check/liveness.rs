@@ -44,10 +44,7 @@ pub(super) fn judge(world: &World, is_safe: bool) -> Result<Option<Detail>, Live
 }
 
 /// Repeats the trial for an explanation. If it fails, returns the clone at its end, and the violation.
-pub(crate) fn failed_trial(
-    world: &World,
-    observer: &mut dyn FnMut(&World),
-) -> Option<(World, Detail)> {
+pub fn failed_trial(world: &World, observer: &mut dyn FnMut(&World)) -> Option<(World, Detail)> {
     let patience = promise::longest_timeout(world) * PATIENCE_ELECTION_TIMEOUTS;
     let mut trial = LivenessProbe::new(world, patience).ok()?;
     trial.observer = Some(observer);

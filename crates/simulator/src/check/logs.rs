@@ -428,7 +428,7 @@ fn store(
 }
 
 /// The servers that have the entry on disk, in the log or in a snapshot. With its `contents`, a lookalike does not count.
-pub(crate) fn keepers(
+pub fn keepers(
     world: &World,
     index: LogIndex,
     term: Term,

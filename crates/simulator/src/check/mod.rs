@@ -6,7 +6,7 @@
 
 mod certificate;
 mod committed;
-pub(crate) mod count;
+mod count;
 mod detail;
 mod effects;
 mod exemption;
@@ -23,16 +23,17 @@ mod snapshots;
 mod suspects;
 mod terms;
 
-pub(crate) use committed::{CommittedEntries, TermPrefix, can_mix_logs};
-use count::Count;
+pub(crate) use committed::can_mix_logs;
+pub use committed::{CommittedEntries, TermPrefix};
+pub use count::{Count, QuorumSize};
 pub use detail::Detail;
 pub use exemption::LivenessExemption;
 pub use guarantee::Guarantee;
 pub use linearizability::{
     ClientHistory, Contradiction, Disproof, Linearizability, NotLinearizable, Precedence,
 };
-pub(crate) use liveness::failed_trial;
-pub(crate) use logs::keepers;
+pub use liveness::failed_trial;
+pub use logs::keepers;
 pub use monitor::Monitor;
 pub use property::{Property, Violation};
 pub use suspects::Suspects;

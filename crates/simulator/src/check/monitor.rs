@@ -148,7 +148,7 @@ impl Monitor {
         self.take(world, findings);
     }
 
-    pub(crate) const fn committed(&self) -> Option<&CommittedEntries> {
+    pub const fn committed(&self) -> Option<&CommittedEntries> {
         self.committed.as_ref()
     }
 

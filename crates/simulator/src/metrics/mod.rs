@@ -1,10 +1,8 @@
 //! Counts what happens in a run: fired rules of the paper's Figure 2, messages, committed entries and operations.
 //!
-//! [`Tallies`] are the counts up to one moment. Every [`Run`] carries its own, so they go back in time with the run.
+//! [`Tallies`] are the counts up to one moment. Every run carries its own, so they go back in time with the run.
 //! [`Metrics`] are the history of these counts and of further values in a branch, with one value for each [`CELL`] of
 //! time in which it changed. [`BinnedMetrics`] summarises a part of that history for a plot.
-//!
-//! [`Run`]: crate::scenario::Run
 
 mod availability;
 mod commits;

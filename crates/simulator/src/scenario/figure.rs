@@ -6,7 +6,9 @@ use flotilla_raft::{NodeId, Time};
 
 use super::format::outcome_known_at;
 use super::lesson::{Card, Lesson, PicturePart, PictureParts, Placeholders, RuleSwitch};
-use super::{Expectation, Failure, Run, Scenario, Verb, all_hold, expect};
+use super::{
+    BareRun, Expectation, Failure, Observer, RunState, Runner, Scenario, Verb, all_hold, expect,
+};
 
 /// The page plays a figure from its start for each caption, while the reader waits.
 pub(super) const MILLIS_MAX: u64 = 60_000;
@@ -142,13 +144,18 @@ impl FigureRuns {
     }
 
     /// One side's run at `moment`. Its script has the steps up to `last_step`, and no end.
-    pub fn run_at(&self, side: RuleSwitch, moment: Time, last_step: Time) -> Run {
+    pub fn run_at<O: Observer>(
+        &self,
+        side: RuleSwitch,
+        moment: Time,
+        last_step: Time,
+    ) -> Runner<O> {
         let mut scenario = self.scenario(side).clone();
         scenario.steps.retain(|step| step.at <= last_step);
         scenario.until = Time(u64::MAX);
 
         let seed = scenario.seed;
-        let mut run = Run::new(Arc::new(scenario), seed);
+        let mut run = Runner::new(Arc::new(scenario), seed);
         run.run_to(moment);
         run
     }
@@ -182,7 +189,7 @@ impl FigureScript {
         if caption.text.unnamed(&nobody).is_none() {
             return nobody;
         }
-        Placeholders::of(self.runs.run_at(side, caption.at, caption.at).world())
+        Placeholders::of(self.runs.run_at::<()>(side, caption.at, caption.at).world())
     }
 
     /// Runs each side. Every claim and every `expect` must hold, and only the side without the rule may show the harm.
@@ -202,7 +209,7 @@ impl FigureScript {
     fn check_side(&self, side: RuleSwitch) -> Vec<Failure> {
         let captions = self.captions(side);
         let last = captions[captions.len() - 1];
-        let mut run = self.runs.run_at(side, Time::ZERO, last.at);
+        let mut run: BareRun = self.runs.run_at(side, Time::ZERO, last.at);
         let mut failures = Vec::new();
         for caption in captions {
             run.run_to(caption.at);
@@ -254,7 +261,7 @@ impl FigureScript {
     }
 
     /// `shown` has run to the last caption. An `expect` that ends later needs a longer run.
-    fn failed_steps(&self, side: RuleSwitch, shown: &Run) -> Vec<Failure> {
+    fn failed_steps(&self, side: RuleSwitch, shown: &RunState) -> Vec<Failure> {
         let mut scenario = self.runs.scenario(side).clone();
         let expectations = scenario
             .steps
@@ -279,7 +286,7 @@ impl FigureScript {
         scenario.steps.retain(|step| step.at <= end);
         scenario.until = end;
         let seed = scenario.seed;
-        let mut run = Run::new(Arc::new(scenario), seed);
+        let mut run = BareRun::new(Arc::new(scenario), seed);
         run.run_to_end();
         run.failures().to_vec()
     }
@@ -292,7 +299,7 @@ impl FigureScript {
     }
 }
 
-fn false_facts(claim: &Expectation, run: &Run) -> Vec<Failure> {
+fn false_facts(claim: &Expectation, run: &RunState) -> Vec<Failure> {
     let failures = claim.items.iter().filter_map(|item| {
         let message = expect::check(&item.fact, run.world(), run.monitor()).err()?;
         Some(Failure {

@@ -1,12 +1,10 @@
 //! Scenarios: files that describe a cluster, the steps that act on it, and the expected results.
 //!
-//! [`parse`] turns the text of a file into a [`Scenario`], a [`Run`] simulates it, and a [`Report`] sums up the run.
+//! [`parse`] turns the text of a file into a [`Scenario`], a [`Runner`] simulates it, and a [`Report`] sums up the run.
 
-mod causes;
 mod expect;
 mod figure;
 mod format;
-mod further_answers;
 pub mod lesson;
 mod placed_clients;
 mod recorded;
@@ -17,7 +15,6 @@ mod runner;
 mod script;
 pub mod settings;
 mod start_flaw;
-mod story;
 mod verb;
 
 pub use expect::all_hold;
@@ -34,7 +31,7 @@ pub use recount::RecountNote;
 pub use report::{FailureReport, NodeReport, OpsReport, Report, ViolationReport};
 pub use resolve::RoleHolders;
 pub use runner::condition::{ConditionOutcome, TimedCondition};
-pub use runner::{Advance, Failure, Run};
+pub use runner::{Advance, BareRun, Failure, Initiator, Observer, RunState, Runner};
 pub use script::{
     ByNode, Expectation, ExpectedFact, ExpectedLeader, ExpectedRole, Fact, InFlight, LIVE_TITLE,
     Links, NodeSelector, NodeWord, OpCounts, Scenario, Selector, Step, Stretch, Verb,

@@ -1,11 +1,9 @@
 //! A person's partition gives each side a client. This file writes these clients into the script, so that a saved run
 //! keeps their places and their letters under any title.
 
-use std::sync::Arc;
-
 use flotilla_raft::NodeId;
 
-use super::{Advance, LIVE_TITLE, Run, Scenario, Step, Verb};
+use super::{Advance, BareRun, LIVE_TITLE, Scenario, Step, Verb};
 
 /// Bounds the time that saving takes. An idle cluster needs hours for so many ticks.
 const TICKS_MAX: u64 = 5_000_000;
@@ -44,7 +42,7 @@ impl Scenario {
         let Some(last) = self.steps.iter().rfind(|step| self.places_clients(step)) else {
             return Vec::new();
         };
-        let mut run = Run::new(Arc::new(self.clone()), self.seed);
+        let mut run = BareRun::of(self.clone());
         run.extend();
 
         let mut placements = Vec::new();

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{NodeId, Time};
 
-use super::{Run, Scenario};
+use super::{Observer, Runner, Scenario};
 use crate::sim::{Recording, World};
 
 /// The part of a trace that a run replays. The crate that reads traces implements it.
@@ -30,7 +30,7 @@ impl<T: Deref<Target: RecordedCluster>> RecordedCluster for T {
     }
 }
 
-impl Run {
+impl<O: Observer> Runner<O> {
     /// Replays a cluster that was recorded elsewhere. Nobody can act on it.
     pub fn of_trace(trace: &impl RecordedCluster) -> Self {
         let mut world = World::observed(trace.recording().clone());

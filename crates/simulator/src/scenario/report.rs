@@ -8,7 +8,7 @@ use serde::{Serialize, Serializer};
 
 use super::StartFlaw;
 use super::expect::{log_terms, role};
-use super::runner::{Failure, Run};
+use super::runner::{Failure, RunState};
 use crate::check::Property;
 use crate::sim::{OutcomeCounts, Server};
 
@@ -111,7 +111,7 @@ impl From<&Failure> for FailureReport {
 
 impl Report {
     /// Reports the run up to its current time.
-    pub fn of(run: &Run, file: Option<String>) -> Self {
+    pub fn of(run: &RunState, file: Option<String>) -> Self {
         let world = run.world();
         let config = &run.scenario().config;
 

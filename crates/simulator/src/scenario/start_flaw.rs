@@ -36,7 +36,7 @@ impl StartFlaw {
     }
 
     /// `true` if the logs cannot occur, or if a server has committed an entry that can be lost.
-    pub(crate) fn has_impossible_logs(config: &Config) -> bool {
+    pub fn has_impossible_logs(config: &Config) -> bool {
         match Self::find(config) {
             Some(Self::Logs(_) | Self::Commit { .. }) => true,
             Some(Self::Terms { .. }) => {

@@ -9,7 +9,6 @@ use itertools::join;
 
 use super::resolve::{filter, fitting, links, one, several};
 use super::script::{Expectation, InFlight, Links, NodeSelector, NodeWord, Selector};
-use crate::explain::wording::EventLine;
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::obstacle::Obstacle;
 use crate::sim::{
@@ -472,14 +471,6 @@ impl Verb {
             Self::Stop(Activity::Chaos) => say!(lang, "stop the random faults"),
             Self::Expect(_) => say!(lang, "expect"),
         }
-    }
-}
-
-impl EventLine {
-    /// The line of the event log for a step.
-    pub fn of_act(verb: &Verb) -> Self {
-        let verb = verb.clone();
-        Self::of_texts(move |lang| verb.text(lang))
     }
 }
 

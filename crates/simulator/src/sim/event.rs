@@ -226,7 +226,7 @@ pub enum MessageSummary {
 }
 
 impl MessageHead {
-    pub(crate) fn of(id: u64, message: &Message<SharedCommand>) -> Self {
+    pub fn of(id: u64, message: &Message<SharedCommand>) -> Self {
         Self {
             id,
             from: message.from,
@@ -384,7 +384,7 @@ pub enum OperationStep {
 
 impl OperationStep {
     /// Returns the node that this step concerns.
-    pub(crate) const fn node(self) -> Option<NodeId> {
+    pub const fn node(self) -> Option<NodeId> {
         match self {
             Self::Tried { node, .. }
             | Self::NodeDown(node)

@@ -61,8 +61,7 @@ pub use lab_clients::{
     SearchStatus, SearchWait, longest_pause,
 };
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
-pub use network::Flight;
-pub(crate) use network::HOLD;
+pub use network::{Flight, HOLD};
 pub use proxy::{DeclineReason, DeclinedHint};
 pub use random::Stream;
 pub use recording::{
@@ -72,6 +71,5 @@ pub use recording::{
 pub use requests::{REQUESTS_MAX, RequestState};
 pub use retries::first_copy;
 pub use sender::Sender;
-pub(crate) use server::are_lookalikes;
-pub use server::{ArmedTimer, Server, Unwritten};
+pub use server::{ArmedTimer, Server, Unwritten, are_lookalikes};
 pub use world::{StartingWrite, World, is_starting_entry};

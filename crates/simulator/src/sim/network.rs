@@ -10,7 +10,7 @@ use super::random::Stream;
 use crate::sim::kv::SharedCommand;
 
 /// The delay of a message that is held. No run lasts longer, so it arrives only if somebody delivers it.
-pub(crate) const HOLD: Span = Span::from_secs(24 * 60 * 60);
+pub const HOLD: Span = Span::from_secs(24 * 60 * 60);
 
 /// A message in flight.
 #[derive(Clone, PartialEq, Eq, Debug)]

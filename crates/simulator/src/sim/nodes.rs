@@ -484,7 +484,7 @@ impl World {
     }
 
     /// `true` if the last event has set the server's election timer.
-    pub(crate) fn has_set_election_timer(&self, id: NodeId) -> bool {
+    pub fn has_set_election_timer(&self, id: NodeId) -> bool {
         let timer = self.servers[id].election_timer.armed();
         timer.is_some_and(|timer| timer.cause == self.event())
     }

@@ -126,7 +126,7 @@ impl World {
     }
 
     /// For a request in the state [`RequestState::Unknown`], `true` if its server has crashed instead of replying.
-    pub(crate) fn has_lost_connection(&self, number: u64) -> bool {
+    pub fn has_lost_connection(&self, number: u64) -> bool {
         match self.lab_client_of(number) {
             Some(client) => client.has_lost_connection(number),
             None => self
@@ -152,7 +152,7 @@ impl World {
     }
 
     /// The same without the requests that the caller knows to be held up.
-    pub(crate) fn expects_reply_except(&self, is_held_up: impl Fn(u64) -> bool) -> bool {
+    pub fn expects_reply_except(&self, is_held_up: impl Fn(u64) -> bool) -> bool {
         let stuck = self.open_requests().filter(|&number| {
             self.is_stuck(number) && !self.has_reply_under_way(number)
                 || self.searches_in_vain(number)

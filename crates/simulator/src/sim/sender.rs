@@ -55,7 +55,7 @@ impl Sender {
     }
 
     /// `true` if the proxy chooses the servers and hears their replies.
-    pub(crate) const fn uses_proxy(&self) -> bool {
+    pub const fn uses_proxy(&self) -> bool {
         match self {
             Self::Proxy(_) => true,
             Self::Lesson { uses_proxy } => *uses_proxy,

@@ -150,11 +150,11 @@ pub struct Server {
     pub(super) starts: u32,
     was_wiped: bool,
     /// The term of the first entry that the last change of its log has deleted, if there was one.
-    pub(crate) deleted_term: Option<Term>,
+    pub deleted_term: Option<Term>,
     /// The membership changes that waited in its memory at its last crash.
-    pub(crate) lost_changes: Vec<MembershipChange>,
+    pub lost_changes: Vec<MembershipChange>,
     /// The state that its last crash took, because the disk did not have it yet.
-    pub(crate) lost_in_crash: Unwritten,
+    pub lost_in_crash: Unwritten,
     pub(super) disk: Disk,
     pub(super) clock: ServerClock,
     pub(super) election_timer: QueuedTimer,
@@ -453,7 +453,7 @@ impl Server {
 }
 
 /// `true` if two entries at one index have the same term, but are known to differ.
-pub(crate) fn are_lookalikes(one: &Entry<SharedCommand>, other: &Entry<SharedCommand>) -> bool {
+pub fn are_lookalikes(one: &Entry<SharedCommand>, other: &Entry<SharedCommand>) -> bool {
     let is_known = one.payload != Payload::Unknown && other.payload != Payload::Unknown;
     one.term == other.term && one != other && is_known
 }

@@ -1,12 +1,12 @@
 //! Tests a user's acts on single messages and links, and on running loads and chaos.
 
 use flotilla_raft::{MessageKind, Span, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, BareRun};
 use flotilla_simulator::sim::{Activity, Happening, NetworkChange, SpanRange};
 use test_support::{FOREVER, run, s, scenario, watch};
 
 /// The id and arrival time of each message of this kind from S1 to S2.
-fn arrivals(run: &mut Run, kind: MessageKind) -> Vec<(u64, Time)> {
+fn arrivals(run: &mut BareRun, kind: MessageKind) -> Vec<(u64, Time)> {
     let mut arrivals = Vec::new();
     watch(run, FOREVER, |world| {
         for happening in world.happenings() {
@@ -21,7 +21,7 @@ fn arrivals(run: &mut Run, kind: MessageKind) -> Vec<(u64, Time)> {
 }
 
 /// S1 asks for votes at 10 ms; each message takes 20 ms.
-fn campaign(more: &str) -> Run {
+fn campaign(more: &str) -> BareRun {
     run(&format!(
         "title = \"t\"\nnodes = 3\nuntil = \"200ms\"\n[network]\nlatency = \"20ms\"\n\
          [raft]\nelection_timeout = \"500ms..600ms\"\n\
@@ -186,7 +186,7 @@ fn slow_links_skip_liveness_check() {
     assert!(healed.is_ok() && healed.world().leader().is_some());
 }
 
-fn operation_count(run: &Run) -> usize {
+fn operation_count(run: &BareRun) -> usize {
     run.world().operations().len()
 }
 
@@ -228,7 +228,7 @@ fn endless_load_runs_until_stopped() {
 }
 
 /// The time and description of each fault that chaos causes.
-fn strikes(run: &mut Run) -> Vec<(Time, String)> {
+fn strikes(run: &mut BareRun) -> Vec<(Time, String)> {
     let mut strikes = Vec::new();
     watch(run, FOREVER, |world| {
         let told = world.happenings().iter().filter(|happening| {
@@ -255,7 +255,7 @@ fn stopping_random_faults_heals_at_once() {
              [[step]]\nat = \"12345ms\"\nstop = \"chaos\"\n\
              [[step]]\nexpect = { agree = true, leader = \"some\", within = \"10s\" }\n",
         );
-        let mut run = Run::new(scenario, seed);
+        let mut run = BareRun::new(scenario, seed);
         run.run_to(Time(12_344_999));
         while run.world().in_chaos() {
             assert_ne!(run.advance(Time(12_345_000)), Advance::Idle, "stopped");
@@ -308,7 +308,7 @@ fn seeded_random_faults_ignore_run_seed() {
             "title = \"t\"\nuntil = \"11s\"\n[[step]]\nat = \"1s\"\nchaos = {{ until = \"10s\"{seed} }}\n"
         )
     };
-    let of = |text: &str, seed| strikes(&mut Run::new(scenario(text), seed));
+    let of = |text: &str, seed| strikes(&mut BareRun::new(scenario(text), seed));
     let given = text(", seed = 7");
     assert!(of(&given, 1).len() > 10);
     assert_eq!(of(&given, 1), of(&given, 2));
@@ -338,7 +338,7 @@ fn reports_active_load_and_random_faults() {
     );
 }
 
-fn holding(times: u32) -> Run {
+fn holding(times: u32) -> BareRun {
     run(&format!(
         "title = 'T'\nuntil = '{}ms'\nstep = [\n\
          {{ at = '0ms', manual_timeouts = true }},\n\

@@ -3,7 +3,7 @@
 
 use flotilla_raft::{NodeId, NodeSet, Rule, Time};
 use flotilla_simulator::check::Monitor;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, BareRun};
 use flotilla_simulator::sim::{Action, Happening, Heal, World};
 use test_support::run;
 
@@ -14,7 +14,7 @@ const BRANCH_MS: u64 = 12_000;
 /// The downtimes to try.
 const DOWN_MS: [u64; 2] = [0, 400];
 
-fn script(lose_unsynced: bool, snapshot_after: u64) -> Run {
+fn script(lose_unsynced: bool, snapshot_after: u64) -> BareRun {
     // A node sends a snapshot only after it has compacted entries, so the cluster must go on
     // without the old leader.
     let new_leader = if snapshot_after > 0 {
@@ -71,7 +71,7 @@ fn act(world: &mut World, monitor: &mut Monitor, action: Action) {
 }
 
 /// Runs a copy of `run` in which `node` crashes now.
-fn branch(run: &Run, node: NodeId, down_ms: u64) -> Result<(), String> {
+fn branch(run: &BareRun, node: NodeId, down_ms: u64) -> Result<(), String> {
     let (mut world, mut monitor) = (run.world().clone(), run.monitor().clone());
     let crashed = world.now();
     act(&mut world, &mut monitor, Action::Crash(node));

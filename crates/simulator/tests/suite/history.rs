@@ -5,20 +5,18 @@ use std::sync::Arc;
 
 use flotilla_raft::Time;
 use flotilla_simulator::check::Linearizability;
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::scenario::{Run, Scenario};
+use flotilla_simulator::scenario::{BareRun, Scenario};
 use flotilla_simulator::sim::OperationRecord;
-use flotilla_text::i18n::Lang;
 use proptest::prelude::*;
-use test_support::{file, run_of, scenario};
+use test_support::{file, scenario};
 
-fn ended(scenario: Arc<Scenario>) -> Run {
-    let mut run = run_of(scenario);
+fn ended(scenario: Arc<Scenario>) -> BareRun {
+    let mut run = BareRun::of(scenario);
     run.run_to_end();
     run
 }
 
-fn busy(seed: u64, clients: u32) -> Run {
+fn busy(seed: u64, clients: u32) -> BareRun {
     ended(scenario(&format!(
         "title = \"T\"\nseed = {seed}\nuntil = \"3s\"\n[network]\nloss = 0.1\n\
          [[step]]\nat = \"1s\"\nload = {{ clients = {clients}, rate = 80, keys = 3, writes = 0.5, until = \"3s\" }}\n\
@@ -65,12 +63,8 @@ fn reads_without_quorum_violate_linearizability() {
         stale.contains(&broken.operation),
         "{stale:?} and {broken:?}"
     );
-    let said = run
-        .answer(Subject::Operation(broken.operation))
-        .say(Lang::English);
-    assert!(said.contains("stale"), "{said}");
     // The history was linearizable before that answer.
-    let mut before = Run::new(run.script().clone(), run.scenario().seed);
+    let mut before = BareRun::new(run.script().clone(), run.scenario().seed);
     while before.world().events() + 1 < broken.event {
         before.advance(Time(u64::MAX));
     }

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{LogIndex, NodeId, Payload, Policy, RuleChange, Span};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_simulator::scenario::{Advance, Run, Target, Verb, parse, verb_name, write};
+use flotilla_simulator::scenario::{Advance, BareRun, Target, Verb, parse, verb_name, write};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
     ClientFinding, Config, OperationRecord, Outcome, ReadFrom, ReadMode, RequestState,
@@ -11,7 +11,7 @@ use flotilla_simulator::sim::{
 
 /// A new lab with one saved write, x=0. Client A stands beside the first leader.
 struct ClientLab {
-    run: Run,
+    run: BareRun,
     first: NodeId,
     followers: Vec<NodeId>,
 }
@@ -23,7 +23,7 @@ fn labs() -> impl Iterator<Item = ClientLab> {
 fn labs_with(config: Config) -> impl Iterator<Item = ClientLab> {
     (1..=test_support::seeds(200)).map(move |seed| {
         println!("seed {seed}");
-        let mut run = Run::live(config.clone(), seed);
+        let mut run = BareRun::live(config.clone(), seed);
         run.run_to(run.world().now() + Span::from_secs(2));
         let first = run.world().leader().unwrap();
         let followers = config.nodes.iter().filter(|&id| id != first).collect();
@@ -435,7 +435,7 @@ fn saved_run_has_the_same_clients_and_events() {
     script.state_client_places();
     assert!(script.state_client_places().is_empty());
     script.title = "Another title".into();
-    let mut again = Run::new(parse(&write(&script)).unwrap().into(), 1);
+    let mut again = BareRun::new(parse(&write(&script)).unwrap().into(), 1);
     again.run_to_end();
     assert_eq!(again.world().digest(), lab.world().digest());
 

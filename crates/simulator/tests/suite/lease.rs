@@ -2,7 +2,7 @@
 //! bound, and some are stale beyond it.
 
 use flotilla_raft::{NodeId, NodeSet, Rule, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, BareRun};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{Action, ClockRate, Happening, Heal};
 use test_support::{Random, scenario};
@@ -30,7 +30,7 @@ impl RandomUser {
     }
 
     /// Draws an action. A changed clock gets one of the `rates`.
-    fn action(&mut self, rates: [f64; 2], run: &Run) -> Action {
+    fn action(&mut self, rates: [f64; 2], run: &BareRun) -> Action {
         let node = self.node();
         let leader = run.world().leader().unwrap_or(node);
         match self.random.below(20) {
@@ -93,7 +93,7 @@ fn run(seed: u64, rates: [f64; 2]) -> LeaseResult {
         load = {{ clients = 6, rate = 200, keys = 2, writes = 0.4, until = "{END_MS}ms" }}
         "#
     ));
-    let mut run = Run::new(scenario, seed);
+    let mut run = BareRun::new(scenario, seed);
     let mut user = RandomUser {
         random: Random(seed),
         left_behind: NodeId::from_index(0),

@@ -1,9 +1,7 @@
 //! Tests the crate from outside. All files form one program, which builds much faster than one for each file.
 
 mod by_hand;
-mod corner_cases;
 mod crash_points;
-mod exports;
 mod format;
 mod history;
 mod lab_clients;
@@ -11,13 +9,6 @@ mod lease;
 mod linearizability;
 mod membership;
 mod mutants;
-mod mutants_in_chaos;
 mod no_op;
-mod outlook;
-mod random_runs;
-mod random_verbs;
-mod requests;
-mod rules;
 mod scenarios;
-mod why;
 mod world;

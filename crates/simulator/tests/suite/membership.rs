@@ -1,12 +1,12 @@
 //! Tests membership changes with wrong rules and stale leaders.
 
-use flotilla_simulator::scenario::{Run, Scenario};
+use flotilla_simulator::scenario::{BareRun, Scenario};
 use flotilla_simulator::sim::ReadMode;
-use test_support::{file, run_of};
+use test_support::file;
 
 /// Runs the scenario with this name in `examples/wrong-rules` to its end.
-fn ended(name: &str) -> Run {
-    let mut run = run_of(file(&format!("wrong-rules/{name}")));
+fn ended(name: &str) -> BareRun {
+    let mut run = BareRun::of(file(&format!("wrong-rules/{name}")));
     run.run_to_end();
     run
 }
@@ -33,7 +33,7 @@ fn holds_with_pre_vote_and_leases(name: &str) {
         let mut scenario = Scenario::clone(&file(name));
         scenario.config.raft.pre_vote = pre_vote;
         scenario.config.raft.reads = reads;
-        let mut run = run_of(scenario.into());
+        let mut run = BareRun::of(scenario);
         run.run_to_end();
         assert!(run.is_ok(), "{pre_vote} {reads:?}: {:?}", run.failures());
     }

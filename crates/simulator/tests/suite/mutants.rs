@@ -1,12 +1,10 @@
 //! The checks catch every mutant, a deliberately wrong rule of the core. Each has a scenario that
 //! violates its property with every seed, and a twin with the correct rule that violates none.
 
-use flotilla_raft::{LogIndex, Policy, RuleChange};
+use flotilla_raft::{Policy, RuleChange};
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::scenario::{Fact, Run, Scenario, Verb};
-use flotilla_text::i18n::Lang;
-use test_support::{at_millis, broken_guarantee, file, names, run_of, s, wrong_rules};
+use flotilla_simulator::scenario::{BareRun, Fact, Scenario, Verb};
+use test_support::{broken_guarantee, file, names, wrong_rules};
 
 /// Every scenario must hold with these seeds as well as its own.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=8;
@@ -20,12 +18,12 @@ fn twin_file(mutant: RuleChange) -> String {
 }
 
 /// Runs the scenario to its end with each seed, and asserts that its expectations hold.
-fn runs(name: &str) -> impl Iterator<Item = Run> {
+fn runs(name: &str) -> impl Iterator<Item = BareRun> {
     let scenario = file(name);
     std::iter::once(scenario.seed)
         .chain(SEEDS)
         .map(move |seed| {
-            let mut run = Run::new(scenario.clone(), seed);
+            let mut run = BareRun::new(scenario.clone(), seed);
             run.run_to_end();
             let (failures, violations) = (run.failures(), run.monitor().violations());
             assert!(
@@ -43,7 +41,7 @@ fn every_wrong_rule_has_scenario_and_twin() {
     assert_eq!(names("wrong-rules"), expected.collect());
 }
 
-fn linearizable(run: &Run) -> Option<bool> {
+fn linearizable(run: &BareRun) -> Option<bool> {
     run.monitor().linearizability().verdict()
 }
 
@@ -120,54 +118,6 @@ fn twin_differs_only_in_rule() {
             acts.collect::<Vec<_>>()
         };
         assert_eq!(acts(&wrong), acts(&twin), "{mutant}");
-    }
-}
-
-#[test]
-fn explains_waiting_caused_by_wrong_rule() {
-    let entry = |index| Subject::Entry {
-        node: s(1),
-        index: LogIndex(index),
-    };
-    let vote = Subject::Vote {
-        candidate: s(2),
-        voter: s(3),
-    };
-    for (mutant, millis, subject, sentence) in [
-        (
-            RuleChange::VoteOnlyForNewerLog,
-            550,
-            vote,
-            "S3 would refuse its vote if S2 asked now. S3 demands a log that is more up to date than its own, but both logs end with entry 3 from term 2 (§5.4.1).",
-        ),
-        (
-            RuleChange::CommitNeedsAll,
-            700,
-            entry(2),
-            "This entry is uncommitted. The leader, S1, knows that the entry is stored on 2 of 3 servers, but needs 3 (§5.3). The request of S1 to S3 found its receiver down. S3 is down.",
-        ),
-        (
-            RuleChange::CommitStopsAtPriorTerm,
-            400,
-            entry(3),
-            "This entry is committed, but no server knows that yet (§5.4.2). S1, S2 and S3 stored entry 3, but no leader counted enough copies. The leader, S1, knows that the entry is stored on 3 of 3 servers. But S1 stops at entry 1, which is from the earlier term 1, and checks no later entry (§5.4.2).",
-        ),
-        (
-            RuleChange::LearnerRefusesVote,
-            550,
-            Subject::Vote {
-                candidate: s(1),
-                voter: s(2),
-            },
-            "S2 would refuse its vote if S1 asked now. S2 is not a voter according to its own log (dissertation §4.2.1).",
-        ),
-    ] {
-        let mut run = run_of(file(&wrong_file(mutant)));
-        run.run_to(at_millis(millis));
-        assert_eq!(
-            run.answer(subject).say(Lang::English),
-            format!("{sentence} A wrong rule may be the cause: {mutant}.")
-        );
     }
 }
 

@@ -1,10 +1,10 @@
 //! Tests Raft without a no-op: the setting `no_op = false`.
 
 use flotilla_raft::Policy;
-use flotilla_simulator::scenario::{Run, Scenario};
-use test_support::{file, run, run_of};
+use flotilla_simulator::scenario::{BareRun, Scenario};
+use test_support::{file, run};
 
-fn ended(mut run: Run) -> Run {
+fn ended(mut run: BareRun) -> BareRun {
     run.run_to_end();
     run
 }
@@ -15,7 +15,7 @@ fn setting_acts_like_the_wrong_rule_but_is_live() {
     let mut basic = Scenario::clone(&wrong);
     basic.config.raft.policy = Policy::CORRECT;
     basic.config.raft.no_op = false;
-    let (wrong, basic) = (ended(run_of(wrong)), ended(run_of(basic.into())));
+    let (wrong, basic) = (ended(BareRun::of(wrong)), ended(BareRun::of(basic)));
     assert_eq!(basic.world().digest(), wrong.world().digest());
     assert!(!wrong.monitor().is_safe());
     assert_eq!(basic.monitor().violations(), []);

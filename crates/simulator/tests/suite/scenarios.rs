@@ -1,12 +1,12 @@
 //! Runs every file in `examples/scenarios` to its end, and checks its expectations.
 
-use flotilla_simulator::scenario::{Run, parse};
+use flotilla_simulator::scenario::{BareRun, parse};
 use test_support::{file, names};
 
 /// Every scenario must also hold with these seeds, so that none depends on luck.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=8;
 
-fn wrong(run: &Run) -> String {
+fn wrong(run: &BareRun) -> String {
     format!("{:?} {:?}", run.failures(), run.monitor().violations())
 }
 
@@ -17,7 +17,7 @@ fn scenarios_hold_with_several_seeds() {
     for name in &names {
         let scenario = file(name);
         for seed in std::iter::once(scenario.seed).chain(SEEDS) {
-            let mut run = Run::new(scenario.clone(), seed);
+            let mut run = BareRun::new(scenario.clone(), seed);
             run.run_to_end();
             assert!(run.has_ended());
             assert!(run.is_ok(), "{name} seed {seed}: {}", wrong(&run));
@@ -29,9 +29,9 @@ fn scenarios_hold_with_several_seeds() {
 fn running_in_pieces_gives_same_run() {
     for name in &names("") {
         let scenario = file(name);
-        let mut whole = Run::new(scenario.clone(), 7);
+        let mut whole = BareRun::new(scenario.clone(), 7);
         whole.run_to_end();
-        let mut pieces = Run::new(scenario.clone(), 7);
+        let mut pieces = BareRun::new(scenario.clone(), 7);
         let mut at = 0;
         while !pieces.has_ended() {
             // A clone continues exactly like its original.
@@ -51,7 +51,7 @@ fn expectation_can_require_lasting_condition() {
             "title = \"t\"\n[[step]]\nat = \"1s\"\nexpect = {{ leader = \"some\", within = \"1s\", for = \"1s\" }}\n{steps}"
         );
         let scenario = parse(&text).unwrap_or_else(|errors| panic!("{errors:?}"));
-        let mut run = Run::new(scenario.into(), 1);
+        let mut run = BareRun::new(scenario.into(), 1);
         run.run_to_end();
         let failures = run.failures().iter();
         let told = failures.map(|failure| format!("{}: {}", failure.at, failure.message));

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use flotilla_raft::{Body, LogIndex, MembershipChange, NodeSet, Payload, Role, Span};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::{Advance, BareRun};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
     Action, Config, Happening, Heal, MessageFilter, NetworkChange, NetworkConfig, NodeChange,
@@ -17,23 +17,23 @@ mod retries;
 
 use test_support::{at_millis, file, run, s, watch};
 
-fn server(run: &Run, number: u8) -> &Server {
+fn server(run: &BareRun, number: u8) -> &Server {
     run.world().server(s(number)).expect("it exists")
 }
 
-fn terms(run: &Run, number: u8) -> Vec<u64> {
+fn terms(run: &BareRun, number: u8) -> Vec<u64> {
     let entries = server(run, number).log().iter_from(LogIndex(1));
     entries.map(|(_, entry)| entry.term.0).collect()
 }
 
 /// Runs until `is_so` holds.
-fn until(run: &mut Run, is_so: impl Fn(&Run) -> bool) {
+fn until(run: &mut BareRun, is_so: impl Fn(&BareRun) -> bool) {
     while !is_so(run) {
         assert_ne!(run.advance(at_millis(60_000)), Advance::Idle, "never so");
     }
 }
 
-fn holds(run: &mut Run) {
+fn holds(run: &mut BareRun) {
     run.run_to_end();
     let violations = run.monitor().violations();
     assert!(run.is_ok(), "{:?} {violations:?}", run.failures());
@@ -353,7 +353,7 @@ fn enabling_order_prevents_overtaking_earlier_messages() {
         timeout = "S1"
     "#);
     run.run_to(at_millis(50));
-    let term = |run: &Run| server(run, 2).hard_state().current_term.0;
+    let term = |run: &BareRun| server(run, 2).hard_state().current_term.0;
     assert_eq!(term(&run), 0);
     run.run_to(at_millis(101));
     assert_eq!(term(&run), 2);
@@ -361,7 +361,7 @@ fn enabling_order_prevents_overtaking_earlier_messages() {
 
 #[test]
 fn cloned_run_does_not_drift() {
-    let mut whole = Run::new(file("chaos"), 3);
+    let mut whole = BareRun::new(file("chaos"), 3);
     let mut cloned = whole.clone();
     let end = at_millis(5_000);
     while whole.advance(end) != Advance::Idle {
@@ -530,7 +530,7 @@ fn actions() -> impl Strategy<Value = Action> {
 }
 
 /// Removes every fault.
-fn heal(run: &mut Run) {
+fn heal(run: &mut BareRun) {
     let network = NetworkConfig::default();
     run.act(Action::Heal(Heal::All)).expect("it always can");
     run.act(Action::Network(NetworkChange {
@@ -556,7 +556,7 @@ fn heal(run: &mut Run) {
 }
 
 /// `true` if one node leads, and all members of its cluster have caught up with it.
-fn agree(run: &Run) -> bool {
+fn agree(run: &BareRun) -> bool {
     let servers = run.world().servers();
     let leads = |server: &&Server| {
         server
@@ -598,7 +598,7 @@ proptest! {
         config.raft.write_before_send = rules & 4 > 0;
         config.raft.append_once = rules & 8 > 0;
         (config.raft.pre_vote, config.raft.check_quorum) = (rules & 1 > 0, rules & 2 > 0);
-        let mut run = Run::live(config, seed);
+        let mut run = BareRun::live(config, seed);
         let mut at = 0;
         for (pause, action) in script {
             at += pause;
@@ -621,7 +621,7 @@ fn world_weight_counts_messages_and_state() {
          load = { clients = 9, rate = 500, keys = 9, writes = 1, until = \"5s\" }\n\
          [[step]]\nat = \"3s\"\nnetwork = { latency = \"6s\" }\n\
          [[step]]\nat = \"5s\"\nnetwork = { latency = \"1ms\" }\n");
-    let kept = |run: &Run| {
+    let kept = |run: &BareRun| {
         let world = run.world();
         let logs = world.servers().iter().map(|server| server.log().len());
         logs.sum::<usize>() + world.operations().len()

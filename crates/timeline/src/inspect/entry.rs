@@ -1,7 +1,7 @@
 //! The fields of a log entry, and its copies on all nodes.
 
+use flotilla_explain::observed::Witness;
 use flotilla_raft::{Entry, LogIndex, Payload, Term};
-use flotilla_simulator::explain::observed::Witness;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Server, World};
 

@@ -2,8 +2,9 @@
 //! The run does not store them for every entry, so this module replays it from the last checkpoint without the entry,
 //! and skips from checkpoint to checkpoint where nothing changed.
 
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Entry, LogIndex, NodeId, Term, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Server, World};
 
@@ -148,7 +149,7 @@ impl EntryHistory {
     }
 
     /// The tick that the replay has reached.
-    pub const fn ticks(&self) -> u64 {
+    pub fn ticks(&self) -> u64 {
         self.run.ticks()
     }
 

@@ -1,7 +1,7 @@
 //! Writes an inspection as JSON for the clipboard. Equal inspections give equal texts.
 
+use flotilla_explain::state::Subject;
 use flotilla_raft::{LogIndex, NodeId};
-use flotilla_simulator::explain::state::Subject;
 use serde::ser::{Error, SerializeMap};
 use serde::{Serialize, Serializer};
 use serde_json::value::RawValue;

@@ -1,7 +1,7 @@
 //! The fields of a message that is on its way or was lost recently.
 
+use flotilla_explain::observed::{Loss, Witness};
 use flotilla_raft::{AppendResult, Body, Entry, InstallResult, LogIndex, NodeId};
-use flotilla_simulator::explain::observed::{Loss, Witness};
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Flight, LossCause, MessageHead, World};
 

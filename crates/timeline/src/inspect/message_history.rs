@@ -1,9 +1,10 @@
 //! Finds the content, the cause and the fate of a message. The run does not store them for every message, so this
 //! module replays it from the last checkpoint before the message was sent.
 
+use flotilla_explain::Run;
+use flotilla_explain::state::Subject;
 use flotilla_raft::{NodeId, Time};
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{Flight, Happening, LossCause, World};
 
 use super::entry_history::EventTime;
@@ -86,7 +87,7 @@ impl MessageHistory {
     }
 
     /// Grows with each tick of the replay.
-    pub const fn ticks(&self) -> u64 {
+    pub fn ticks(&self) -> u64 {
         match &self.search {
             Some(search) => self.run.ticks() + search.ticks(),
             None => self.run.ticks(),

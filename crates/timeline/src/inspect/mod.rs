@@ -17,8 +17,8 @@ mod value;
 
 pub use changes::{FieldChange, changes};
 pub use entry_history::{EntryHistory, EventTime, Milestones};
-use flotilla_simulator::explain::observed::Witness;
-use flotilla_simulator::explain::state::Subject;
+use flotilla_explain::observed::Witness;
+use flotilla_explain::state::Subject;
 use flotilla_simulator::sim::World;
 pub use message_history::{MessageFate, MessageHistory};
 pub use rpc::{MissingMessage, Rpc, RpcMessage};

@@ -1,8 +1,8 @@
 //! The fields of a client's operation: the request, its outcome, and the log entry.
 
+use flotilla_explain::observed::Witness;
+use flotilla_explain::state::{Explanation, OperationState, Subject, why};
 use flotilla_raft::{LogIndex, Payload, Refusal, RequestWait};
-use flotilla_simulator::explain::observed::Witness;
-use flotilla_simulator::explain::state::{Explanation, OperationState, Subject, why};
 use flotilla_simulator::sim::kv::Response;
 use flotilla_simulator::sim::{OperationFailure, OperationRecord, Outcome, World};
 

@@ -1,8 +1,9 @@
 //! Pairs a request with its reply. No message names the request that it answers, so this module replays the run and
 //! watches the server that replies: it answers the requests of one kind and sender in the order of their arrival.
 
+use flotilla_explain::Run;
 use flotilla_raft::{Body, InstallResult, Message, MessageKind, NodeId, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Flight, Happening, MessageHead, World};
 
@@ -234,7 +235,7 @@ impl RpcSearch {
         false
     }
 
-    pub(super) const fn ticks(&self) -> u64 {
+    pub(super) fn ticks(&self) -> u64 {
         self.run.ticks()
     }
 

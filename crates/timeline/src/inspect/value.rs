@@ -1,7 +1,7 @@
 //! The types of an inspection: groups of fields with values.
 
+use flotilla_explain::state::Subject;
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Span, Term, Time};
-use flotilla_simulator::explain::state::Subject;
 use serde::Serialize;
 
 use super::json;

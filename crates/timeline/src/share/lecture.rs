@@ -3,11 +3,10 @@
 //! The page knows a stop by its tick. A file names its time instead, so that the stop stays in place when somebody edits
 //! the steps. Reading and writing a file therefore simulate the runs.
 
-use std::sync::Arc;
-
+use flotilla_explain::Run;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::{
-    Advance, Error, LIVE_TITLE, LectureScript, MAX_LECTURE_RUNS, MAX_RUN_BRANCHES, Run, RunScript,
+    Advance, Error, LIVE_TITLE, LectureScript, MAX_LECTURE_RUNS, MAX_RUN_BRANCHES, RunScript,
     Scenario, StopScript,
 };
 
@@ -265,7 +264,7 @@ impl TickCounter<'_> {
             Some((last_branch, run)) if last_branch == branch && run.world().now() < at => run,
             _ => {
                 let script = &self.branches[branch];
-                Run::new(Arc::new(script.clone()), script.seed)
+                Run::of(script.clone())
             }
         };
         run.extend();

@@ -3,9 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_simulator::explain::wording::{
-    HostEvent, Say, briefly_by_host, event_line, leg_words,
-};
+use flotilla_explain::wording::{HostEvent, Say, briefly_by_host, event_line, leg_words};
 use flotilla_simulator::sim::{
     ClientEvent, Flight, Happening, Host, Leg, LegLoad, LossCause, MessageHead, MessageSummary,
     World,

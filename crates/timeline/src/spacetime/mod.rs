@@ -6,8 +6,9 @@ mod builder;
 mod routine;
 
 use builder::DiagramBuilder;
+use flotilla_explain::Run;
 use flotilla_raft::{MessageKind, Term, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{Host, LossCause};
 use flotilla_text::i18n::Lang;
 

@@ -1,8 +1,8 @@
 //! Lets a replay pass over long stretches in which the servers only exchange heartbeats. This only saves time:
 //! an event that is replayed gets its point in any case, and the diagram decides whether to draw it.
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, World};
 
 use super::SpaceTime;

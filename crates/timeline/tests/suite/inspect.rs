@@ -1,22 +1,25 @@
 //! Tests the inspector: the fields of one item, their changes in an event, and the history of an
 //! entry or a message.
 
+use flotilla_explain::state::Subject;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{AppendResult, Body, LogIndex, MessageKind, NodeId, Term, Time};
-use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{Happening, LossCause, World};
 use flotilla_timeline::inspect::{
     EntryHistory, EventTime, FieldChange, FieldValue, GroupName, Inspection, MessageFate,
     MessageHistory, MissingMessage, Rpc, changes, inspect,
 };
 use flotilla_timeline::{Granularity, JourneyProgress, Timeline};
-use test_support::{file, run, s};
+use test_support::{file, s, scenario};
 
 /// S1 is elected, and writes x.
 fn written() -> Run {
-    run("title = \"Inspect\"\n[network]\nlatency = \"10ms\"\n\
+    Run::of(scenario(
+        "title = \"Inspect\"\n[network]\nlatency = \"10ms\"\n\
          [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n\
-         [[step]]\nat = \"1s\"\nput = { key = \"x\", value = \"1\" }")
+         [[step]]\nat = \"1s\"\nput = { key = \"x\", value = \"1\" }",
+    ))
 }
 
 fn of(run: &Run, subject: Subject) -> Option<Inspection> {
@@ -123,8 +126,10 @@ fn lists_fields_changed_by_event() {
 
 #[test]
 fn shows_message_contents_and_fate() {
-    let mut run = run("title = \"Inspect\"\n[network]\nlatency = \"10ms\"\n\
-         [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n[[step]]\nat = \"12ms\"\ncrash = \"S2\"");
+    let mut run = Run::of(scenario(
+        "title = \"Inspect\"\n[network]\nlatency = \"10ms\"\n\
+         [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n[[step]]\nat = \"12ms\"\ncrash = \"S2\"",
+    ));
     run.run_to(Time(11_000));
     let to_s2 = |world: &World| {
         let mut flights = world.flights();
@@ -196,7 +201,7 @@ fn snapshot_holds_no_copy_of_uncommitted_entry() {
          [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n[[step]]\nat = \"500ms\"\nisolate = \"S1\"\n\
          [[step]]\nput = { key = \"x\", value = \"1\", node = \"S1\" }\n\
          [[step]]\nat = \"2s\"\nload = { clients = 2, rate = 50, keys = 2, writes = 1, until = \"4s\" }";
-    let mut timeline = Timeline::new(run(text));
+    let mut timeline = Timeline::new(Run::of(scenario(text)));
     timeline.play(Time(4_000_000), usize::MAX, &mut |_| {});
     let run = timeline.run();
     let first = |node| {
@@ -234,7 +239,9 @@ fn snapshot_holds_no_copy_of_uncommitted_entry() {
 fn with_lookalikes(later_steps: &str) -> Timeline {
     let text = include_str!("../../../../tests/data/why/lookalike-entries.toml");
     let write = "value = \"8\", node = \"S3\" } },";
-    let mut timeline = Timeline::new(run(&text.replace(write, &format!("{write}{later_steps}"))));
+    let mut timeline = Timeline::new(Run::of(scenario(
+        &text.replace(write, &format!("{write}{later_steps}")),
+    )));
     timeline.play(Time(1_400_000), usize::MAX, &mut |_| {});
     timeline
 }
@@ -389,13 +396,13 @@ fn finds_entry_history_in_the_past() {
 
 #[test]
 fn entry_lost_in_crash_dates_from_return() {
-    let start = run(
+    let start = Run::of(scenario(
         "title = \"Lost\"\n[network]\nlatency = \"10ms\"\n[disk]\nsync = \"30ms\"\n\
          [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n\
          [[step]]\nat = \"1s\"\nput = { key = \"x\", value = \"1\" }\n\
          [[step]]\nat = \"1025ms\"\ncrash = \"S2\"\n\
          [[step]]\nat = \"1500ms\"\nrestart = \"S2\"\n",
-    );
+    ));
     let mut timeline = Timeline::new(start.clone());
     let (index, term) = (LogIndex(2), Term(1));
     let has_it = |timeline: &Timeline| {
@@ -443,7 +450,7 @@ fn finds_past_message_and_its_fate() {
     let text = "title = \"Past\"\n[network]\nlatency = \"10ms\"\n\
         [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n\
         [[step]]\nat = \"30ms\"\ncrash = \"S5\"\n";
-    let mut timeline = Timeline::new(run(text));
+    let mut timeline = Timeline::new(Run::of(scenario(text)));
     // Collect the expected facts from a plain run.
     let (mut sent, mut delivered, mut lost) = (Vec::new(), Vec::new(), Vec::new());
     let mut run = timeline.start();
@@ -523,7 +530,7 @@ fn missing_reply_has_reason() {
     let text = "title = \"Votes\"\n[network]\nlatency = \"10ms\"\n[disk]\nsync = \"5ms\"\n\
         [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n[[step]]\nat = \"20ms\"\ncrash = \"S2\"\n\
         [[step]]\nat = \"27ms\"\ncrash = \"S3\"\n[[step]]\nat = \"35ms\"\nisolate = \"S4\"";
-    let mut timeline = Timeline::new(run(text));
+    let mut timeline = Timeline::new(Run::of(scenario(text)));
     // The first four messages ask S2 to S5 for their votes.
     let mut replies = |millis: u64| {
         timeline.play(Time(millis * 1_000), usize::MAX, &mut |_| {});
@@ -555,7 +562,7 @@ fn pairs_every_reply_with_its_request() {
         per_doubling: 64,
         ..Granularity::PAGE
     };
-    let mut timeline = Timeline::new(run(text)).with_granularity(fine);
+    let mut timeline = Timeline::new(Run::of(scenario(text))).with_granularity(fine);
     timeline.play(Time(1_600_000), usize::MAX, &mut |_| {});
     let (mut kinds, mut exact) = (Vec::new(), 0);
     for id in 1..=timeline.run().world().messages_sent() {

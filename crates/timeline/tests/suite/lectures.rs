@@ -1,7 +1,8 @@
 //! Lectures come back whole from files and links.
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::{Run, Scenario, parse};
+use flotilla_simulator::scenario::{Scenario, parse};
 use flotilla_timeline::share::{Lecture, ShareError, SharedRun, decode};
 
 const LECTURE_FILE: &str = include_str!("../../../../tests/data/scenarios/lecture.toml");

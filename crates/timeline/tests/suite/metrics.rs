@@ -3,26 +3,27 @@
 
 use std::collections::BTreeMap;
 
+use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, MessageKind, Node, NodeId, NodeSet, Role, Rule, Span, Term, Time};
 use flotilla_simulator::metrics::{
     BinnedMetrics, FigureLine, LastBin, Latency, LineResult, Metric, Metrics, MetricsCsv,
     Percentiles, Sample, TimedWait, Total, can_commit, totals_csv,
 };
-use flotilla_simulator::scenario::{Advance, Run, Verb};
+use flotilla_simulator::scenario::{Advance, Verb};
 use flotilla_simulator::sim::{Action, Happening, MessageFilter, OperationStep, Server, World};
 use flotilla_timeline::{JourneyProgress, PlayOutcome, Timeline};
 use proptest::prelude::*;
-use test_support::{run, run_of};
+use test_support::scenario;
 
 const END: Time = Time(6_000_000);
 
 fn wild(seed: u64) -> Run {
-    run(&format!(
+    Run::of(scenario(&format!(
         "title = \"wild\"\nseed = {seed}\nuntil = \"6s\"\n[raft]\nsnapshot_after = 20\npre_vote = {}\n\
          [[step]]\nload = {{ clients = 3, rate = 60, keys = 4, writes = 0.6, until = \"5s\" }}\n\
          [[step]]\nat = \"1s\"\nchaos = {{ until = \"4s\" }}\n",
         seed.is_multiple_of(2),
-    ))
+    )))
 }
 
 /// The candidates and pre-candidates.
@@ -211,14 +212,14 @@ proptest! {
         }
         for branch in timeline.branches() {
             let script = branch.script();
-            let mut run = run_of(script.clone());
+            let mut run = Run::of(script.clone());
             let witnessed = Witnessed::of(&mut run, END);
             for &(one, other) in &windows {
                 witnessed.assert_tells(branch.metrics(), one.min(other), one.max(other));
             }
 
             // A fork has the standstills and the open operations of a run that was never forked.
-            let mut whole = Timeline::new(run_of(script.clone()));
+            let mut whole = Timeline::new(Run::of(script.clone()));
             play(&mut whole, END);
             let [forked, whole] = [branch, whole.branch()].map(|branch| {
                 let mut plot = BinnedMetrics::of(10);
@@ -321,7 +322,11 @@ fn repeated_election_fires_no_follower_rule() {
     let text = "title = \"t\"\nuntil = \"3s\"\n[[step]]\nisolate = \"S1\"\n[[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n";
     for pre_vote in [false, true] {
         let raft = format!("[raft]\npre_vote = {pre_vote}\n");
-        let mut run = run(&text.replacen("[[step]]", &format!("{raft}[[step]]"), 1));
+        let mut run = Run::of(scenario(&text.replacen(
+            "[[step]]",
+            &format!("{raft}[[step]]"),
+            1,
+        )));
         run.run_to_end();
         let begun = if pre_vote {
             FigureLine::StartPreVote
@@ -347,7 +352,7 @@ fn stale_snapshot_chunk_fires_snapshot_rule() {
         [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n[[step]]\nat = \"200ms\"\nisolate = \"S3\"\n\
         [[step]]\nload = { clients = 2, rate = 50, keys = 2, writes = 1, until = \"1s\" }\n\
         [[step]]\nat = \"2s\"\nheal = true\n";
-    let mut run = run(text);
+    let mut run = Run::of(scenario(text));
     let is_piece = |world: &World| {
         let mut flights = world.flights();
         flights.any(|flight| flight.message().kind() == MessageKind::InstallSnapshot)
@@ -441,7 +446,7 @@ fn bins_end_at_maximum_time() {
 fn cannot_commit_without_reachable_leader() {
     let text = "title = \"t\"\nuntil = \"4s\"\n\
         [[step]]\nat = \"1s\"\nisolate = \"leader\"\n[[step]]\nat = \"3s\"\nheal = true\n";
-    let mut run = run(text);
+    let mut run = Run::of(scenario(text));
     assert!(!run.tallies().can_commit());
     run.run_to(Time(999_999));
     assert!(run.tallies().can_commit());

@@ -1,6 +1,7 @@
 //! Tests the narration: the sentence that explains the current state of a run to a newcomer.
 
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_explain::{Explained, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_timeline::{
     Direction, EventFilter, JourneyProgress, MarkKinds, SearchTarget, Timeline,
 };

@@ -1,6 +1,6 @@
 //! Tests what the ribbon draws: who leads, and the requests and faults.
 
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
 use flotilla_timeline::{IncidentKind, MemberChange, ServerFault, Timeline};
 use test_support::{FOREVER, at_millis, s, scenario};
 

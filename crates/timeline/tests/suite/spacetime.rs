@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::{Happening, LegEnd, World};
 use flotilla_timeline::spacetime::{DiagramContent, DiagramLine, LineEnd, Sign, SpaceTime};
 use flotilla_timeline::{Granularity, Timeline};
 use proptest::prelude::*;
-use test_support::{run, run_of};
+use test_support::scenario;
 
 /// Ticks per call, as in one frame of the page.
 const FRAME: usize = 37;
@@ -37,7 +38,7 @@ fn script(seed: u64, chaos: bool) -> String {
 
 /// A timeline that has played the whole run, with this many ticks per segment.
 fn timeline(text: &str, segment: u64) -> Timeline {
-    let mut timeline = Timeline::new(run(text)).with_granularity(Granularity {
+    let mut timeline = Timeline::new(Run::of(scenario(text))).with_granularity(Granularity {
         segment,
         per_doubling: 4,
         weight: usize::MAX,
@@ -54,7 +55,7 @@ fn stretch(timeline: &Timeline, from: Time, until: Time) -> SpaceTime {
 
 /// Replays the run from its start, and calls `each` after every event.
 fn walk(timeline: &Timeline, mut each: impl FnMut(&World)) {
-    let mut run = run_of(timeline.branch().script().clone());
+    let mut run = Run::of(timeline.branch().script().clone());
     while run.ticks() < timeline.branch().end().tick {
         if run.advance(Time(u64::MAX)) == Advance::Event {
             each(run.world());

@@ -1,8 +1,8 @@
 //! Plays runs frame by frame at the automatic speed. A viewer must have time to follow each event,
 //! and must never wait long.
 
+use flotilla_explain::Run;
 use flotilla_raft::{NodeId, Time};
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{Action, Config, Outcome};
 use flotilla_timeline::Tempo;

@@ -1,7 +1,6 @@
 //! Writes one line of a trace.
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
-use flotilla_simulator::export::json;
 use flotilla_simulator::sim::{MessageHead, Server, World};
 use serde::Serialize;
 
@@ -82,7 +81,8 @@ pub(super) fn line(
     };
 
     let ts = world.now().0;
-    out.push_str(&json(&LineJson { ts, event }));
+    let json = serde_json::to_string(&LineJson { ts, event });
+    out.push_str(&json.expect("the names of all fields are texts"));
     out.push('\n');
 }
 

@@ -1,16 +1,17 @@
 //! Explanations and marks claim nothing that a trace does not show.
 
+use flotilla_explain::facts::marks;
+use flotilla_explain::state::{EntryStatus, Explanation, Subject, Uncommitted};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::LogIndex;
-use flotilla_simulator::explain::facts::marks;
-use flotilla_simulator::explain::state::{EntryStatus, Explanation, Subject, Uncommitted};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_text::i18n::Lang;
 use flotilla_trace::{self as trace, Recorder};
-use test_support::{at_millis, file, run_of, s};
+use test_support::{at_millis, file, s};
 
 #[test]
 fn claims_nothing_unseen_about_trace() {
-    let mut run = run_of(file("figure_8"));
+    let mut run = Run::of(file("figure_8"));
     let mut text = String::new();
     let mut recorder = Recorder::begin(run.world(), &mut text);
     let end = run.scenario().until;

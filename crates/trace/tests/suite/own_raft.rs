@@ -11,9 +11,9 @@ mod stalls;
 mod standstills;
 mod updates;
 
+use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, Payload};
 use flotilla_simulator::check::Property;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{MessageSummary, NodeEvent, Observed};
 use flotilla_text::i18n::Lang;
 use flotilla_trace::{

@@ -6,12 +6,13 @@ use std::fs;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use flotilla_explain::Run;
+use flotilla_explain::export::{Exporter, Format};
 use flotilla_raft::{
     Configuration, HardState, LogIndex, NodeId, ObservedRole, RuleChange, Term, Time,
 };
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::export::{Exporter, Format};
-use flotilla_simulator::scenario::{Advance, Run, Scenario, Selector, Verb};
+use flotilla_simulator::scenario::{Advance, Scenario, Selector, Verb};
 use flotilla_simulator::sim::{Action, Server, Stream, World};
 use flotilla_text::util::encoding::decode;
 use flotilla_timeline::{JourneyProgress, PlayOutcome, Timeline};

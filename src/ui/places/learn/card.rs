@@ -2,8 +2,8 @@
 
 use flotilla_app::learn::{CardMsg, Choice, LearnMsg, LessonState, NextAction};
 use flotilla_course::{Departure, condition_text, fact_text, feedback};
-use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::narration::Sentence;
+use flotilla_explain::{Explained, Run};
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, Answer, Phrase, Task};
 use flotilla_text::i18n::{between_sentences, list, paragraph};
 use wasm_bindgen::JsCast;

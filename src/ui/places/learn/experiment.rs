@@ -7,7 +7,7 @@ use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::learn::{CardMsg, LearnMsg, LessonState, NotesMsg, moment_caption};
 use flotilla_course::{KeptMoment, LabNotes};
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_explain::wording::Rounded;
 use flotilla_simulator::scenario::lesson::Task;
 use flotilla_text::i18n::{Lang, catalogue};
 use web_sys::HtmlTextAreaElement;

@@ -3,9 +3,9 @@
 use flotilla_app::Msg;
 use flotilla_app::rules::TwinPlayback;
 use flotilla_app::session::act::Act;
+use flotilla_explain::narration::Sentence;
 use flotilla_raft::Time;
 use flotilla_rules::{Demonstration, DemonstrationStop, StorySentence, sentences};
-use flotilla_simulator::explain::narration::Sentence;
 use flotilla_text::i18n::{between_sentences, paragraph};
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::details::PRESENTATION;
 use flotilla_app::session::act::Act;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_explain::wording::Rounded;
 use flotilla_simulator::scenario::Panel;
 use flotilla_timeline::BranchId;
 use flotilla_timeline::share::{MAX_CAPTION_CHARS, MAX_STOPS, Presentation, Stop};

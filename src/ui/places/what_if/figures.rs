@@ -1,8 +1,8 @@
 //! The table with the numbers of both runs. They count up to the playhead.
 
 use flotilla_app::what_if::{ChangedRun, ComparedSide, RunComparison, saved_writes};
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use yew::prelude::*;
 
 use super::texts::WhatIfTexts;

@@ -15,8 +15,8 @@ use flotilla_app::session::act::Act;
 use flotilla_app::what_if::{
     ChangedRun, ComparedSide, LASTING, RunComparison, Survey, WeighedOutcomes, WhatIfMsg,
 };
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::{labelled, paragraph};
 use outcome::OutcomeWords;
 pub(crate) use texts::WhatIfTexts;

@@ -5,9 +5,9 @@ use flotilla_app::screen::Place;
 use flotilla_app::what_if::{
     NeededRule, NeededRules, RankedRules, RunChange, RunComparison, WhatIfMsg,
 };
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::RuleChange;
 use flotilla_rules::plain_rule;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::{between_sentences, paragraph};
 use yew::prelude::*;
 

@@ -5,8 +5,8 @@ use flotilla_app::what_if::{
     ComparedSide, Contrast, Gravity, RequestFate, RunChange, RunComparison, RunFact,
     ScriptedRequest, UncheckedTiming, WeighedOutcomes,
 };
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::{Span, Term, Time};
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::{Lang, between_sentences, catalogue, list_with_and, paragraph};
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 
 use flotilla_app::session::Session;
 use flotilla_app::what_if::{ComparedSide, Differing, MetRole, RunChange, RunComparison, Surprise};
+use flotilla_explain::wording::{Rounded, text_with_values};
 use flotilla_raft::{NodeId, Span};
 use flotilla_rules::ChangedRule;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::Step;
 use flotilla_simulator::scenario::settings::of_table;
 use flotilla_simulator::sim::{ReadMode, SpanRange};
@@ -162,7 +162,7 @@ impl WhatIfTexts {
         let position = steps.position(|own| own.at == step.at && own.verb == step.verb);
         match position.and_then(|position| original.deed_of(position)) {
             Some(deed) => deed.text(self.lang()),
-            None => step.verb.text_with_values(self.lang()),
+            None => text_with_values(&step.verb, self.lang()),
         }
     }
 

@@ -3,7 +3,7 @@
 pub(crate) mod texts;
 mod tree;
 
-use flotilla_simulator::explain::wording::EventLine;
+use flotilla_explain::wording::EventLine;
 use texts::BranchesTexts;
 pub(crate) use tree::Branches;
 

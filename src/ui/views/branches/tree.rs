@@ -2,8 +2,8 @@
 
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::{BranchView, TimeView};
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::labelled;
 use flotilla_timeline::BranchId;
 use yew::prelude::*;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use flotilla_app::diagram::axis::EventAxis;
 use flotilla_app::diagram::window::AxisWindow;
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_timeline::Timeline;
 
 use super::{Chart, DURATIONS, LABEL_FONT, NAMES, Viewport};

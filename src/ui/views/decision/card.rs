@@ -3,7 +3,7 @@
 use flotilla_app::session::Session;
 use flotilla_app::session::names::ServerNames;
 use flotilla_decision::{Decision, RuleCheck, Ruling};
-use flotilla_simulator::explain::wording::Say;
+use flotilla_explain::wording::Say;
 use flotilla_simulator::sim::Happening;
 use flotilla_text::i18n::{Lang, labelled, paragraph};
 use yew::prelude::*;

@@ -4,8 +4,8 @@ use flotilla_app::route::{Route, RulesStage};
 use flotilla_app::session::DecisionAct;
 use flotilla_app::session::act::Act;
 use flotilla_decision::{Decision, Office, Operands, Quiz, QuizAnswer};
+use flotilla_explain::wording::ServerGroup;
 use flotilla_raft::{Body, LogIndex, Term};
-use flotilla_simulator::explain::wording::ServerGroup;
 use yew::prelude::*;
 
 use super::card::DecisionCard;

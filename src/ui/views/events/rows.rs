@@ -84,8 +84,8 @@ impl FilteredLines {
 mod tests {
     use std::cell::RefCell;
 
+    use flotilla_explain::wording::event_line;
     use flotilla_raft::Time;
-    use flotilla_simulator::explain::wording::event_line;
     use flotilla_simulator::sim::{Config, Happening, World};
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,7 +4,7 @@ use flotilla_app::diagram::history::{OperationBar, PADDING, POINT_WIDTH, command
 use flotilla_app::diagram::lettering::Emphasis;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::RequestFlaw;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
 use flotilla_simulator::sim::{OperationRecord, Outcome};
 use flotilla_text::i18n::{Lang, width_in_letters};
 

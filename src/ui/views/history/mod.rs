@@ -14,9 +14,9 @@ use flotilla_app::diagram::order::HistoryEvidence;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::MomentKey;
+use flotilla_explain::Run;
+use flotilla_explain::wording::{Rounded, why_impossible};
 use flotilla_simulator::check::{Linearizability, NotLinearizable};
-use flotilla_simulator::explain::wording::Rounded;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::Response;
 use flotilla_simulator::sim::{Outcome, World};
 use flotilla_text::i18n::paragraph;
@@ -221,7 +221,7 @@ fn verdict_text(
         Linearizability::Holds => texts.ordered().to_owned(),
         Linearizability::Broken(misfit) => {
             let reason = missed_write(run.world(), evidence, texts)
-                .unwrap_or_else(|| misfit.detail.reason(texts.lang()));
+                .unwrap_or_else(|| why_impossible(&misfit.detail, texts.lang()));
             let mut sentences = vec![texts.broken().to_owned(), reason];
             sentences
                 .extend(is_true_time.then(|| texts.prefix(&misfit.at.rounded_in(texts.lang()))));

@@ -7,8 +7,8 @@ use flotilla_app::diagram::axis::AxisKey;
 use flotilla_app::diagram::history::HistoryLayout;
 use flotilla_app::diagram::order::{EvidenceArrow, HistoryEvidence};
 use flotilla_app::diagram::rows::client_rows;
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::ClientId;
 use flotilla_simulator::sim::{OperationRecord, World};
 

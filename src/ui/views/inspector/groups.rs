@@ -1,7 +1,7 @@
 //! The groups of the inspector: fields as a list or a table, the copies of an entry, and the last event's changes.
 
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_timeline::inspect::{
     Field, FieldChange, FieldGroup, FieldValue, GroupName, Milestones,
 };

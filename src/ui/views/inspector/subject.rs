@@ -2,9 +2,9 @@
 
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::Inspected;
+use flotilla_explain::answer::Reasoning;
+use flotilla_explain::wording::{Reason, Rounded, Say};
 use flotilla_raft::Payload;
-use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::wording::{Reason, Rounded, Say};
 use flotilla_simulator::sim::Sender;
 use flotilla_text::i18n::say;
 use flotilla_timeline::inspect::{MessageFate, RpcMessage};

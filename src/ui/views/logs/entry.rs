@@ -2,8 +2,8 @@
 
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{CommandWords, EntryForm, Label, LogView, shortened};
+use flotilla_explain::wording::ServerGroup;
 use flotilla_raft::{Configuration, Entry, LogIndex, NodeId, Payload, Term};
-use flotilla_simulator::explain::wording::ServerGroup;
 use flotilla_simulator::sim::is_starting_entry;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_text::i18n::{Lang, labelled, list};

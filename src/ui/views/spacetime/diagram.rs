@@ -11,6 +11,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::{Deadline, DecisionAct};
+use flotilla_explain::Explained;
 use flotilla_raft::{MessageKind, Time};
 use flotilla_simulator::metrics::{Metric, Metrics};
 use flotilla_simulator::sim::Host;

@@ -2,8 +2,8 @@
 
 use flotilla_app::chapter::{ClientWait, FigureHarm, RivalEntries, ServerStore, TermLeaders};
 use flotilla_app::diagram::history::{OutcomeTexts, command_with_result};
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::{LogIndex, NodeId};
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::sim::OperationRecord;
 use flotilla_text::i18n::{Lang, catalogue};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The sentence above the stage. It shows the entries that it names as chips.
 
 use flotilla_app::session::view::{LogView, SentenceEntry, SentencePiece, sentence_pieces};
-use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::explain::wording::EntryFate;
+use flotilla_explain::narration::Narration;
+use flotilla_explain::wording::EntryFate;
 use flotilla_text::i18n::Lang;
 use yew::prelude::*;
 

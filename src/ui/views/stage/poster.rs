@@ -6,8 +6,8 @@ use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{
     Chip, Label, Scene, SentenceEntry, SentencePiece, View, sentence_pieces,
 };
+use flotilla_explain::wording::EntryFate;
 use flotilla_raft::Term;
-use flotilla_simulator::explain::wording::EntryFate;
 use flotilla_text::i18n::{Lang, line_pieces};
 
 use super::frame::draw_at_rest;

@@ -6,7 +6,7 @@ pub(crate) mod texts;
 use std::rc::Rc;
 
 use flotilla_app::session::Session;
-use flotilla_simulator::explain::narration::RunStory;
+use flotilla_explain::narration::RunStory;
 use row::Row;
 pub(crate) use row::RowRequest;
 use texts::StoryTexts;

@@ -6,8 +6,8 @@ use flotilla_app::effect::WhyButton;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::{AskedQuestion, Session, WhyAct};
-use flotilla_simulator::explain::narration::{Sentence, StoryRow};
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_explain::narration::{Sentence, StoryRow};
+use flotilla_explain::wording::Rounded;
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;
 

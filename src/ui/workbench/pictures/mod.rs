@@ -8,7 +8,7 @@ use camera::{Camera, ImageFormat, Moments, PictureSettings, SETTLED_MILLIS};
 use flotilla_app::Msg;
 use flotilla_app::note::Note;
 use flotilla_app::screen::Sheet;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_explain::wording::Rounded;
 use gloo_timers::callback::Timeout;
 use printing::LightTheme;
 use texts::PicturesTexts;

@@ -1,7 +1,7 @@
 //! The simulated time, running smoothly between events.
 
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::with_decimal_sign;
 use yew::prelude::*;
 

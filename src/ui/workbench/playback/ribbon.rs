@@ -6,8 +6,8 @@ use std::rc::Rc;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::{Act, jump};
 use flotilla_app::session::view::TimeView;
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::prelude::*;
 

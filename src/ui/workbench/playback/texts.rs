@@ -2,7 +2,7 @@
 
 use flotilla_app::session::view::{Remark, UndoTarget};
 use flotilla_app::settings::StartingPoint;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_explain::wording::Rounded;
 use flotilla_simulator::scenario::{Failure, Step, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::{Text, catalogue, list, paragraph, text};

@@ -3,8 +3,8 @@
 use flotilla_app::route::Route;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::recorded::{RecordedRun, question_about};
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_text::i18n::{labelled, paragraph, width_in_letters};
 use flotilla_trace::{FailureSign, Finding, FindingKind, RecordedFact};
 use yew::prelude::*;

@@ -7,9 +7,9 @@ use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::Act;
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::Span;
 use flotilla_search::experiment::{Distribution, Experiment, Quantity, Unit, for_any_seed};
-use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::scenario::{Scenario, write};
 use flotilla_text::i18n::with_decimal_sign;
 use gloo_events::EventListener;

@@ -8,8 +8,8 @@ use flotilla_app::session::view::KnowledgeTexts;
 use flotilla_app::session::{DecisionView, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_decision::RuleCheck;
-use flotilla_simulator::explain::answer::{Cause, Reasoning, WhyQuestion};
-use flotilla_simulator::explain::wording::{Principle, Rounded};
+use flotilla_explain::answer::{Cause, Reasoning, WhyQuestion};
+use flotilla_explain::wording::{Principle, Rounded};
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;
 

@@ -6,18 +6,18 @@ pub(crate) mod verbs;
 
 use std::rc::Rc;
 
-use flotilla_simulator::explain::wording::EventLine;
+use flotilla_explain::wording::EventLine;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::Presentation;
 use flotilla_timeline::{Branch, BranchId};
+use undo::undoable;
+use undo_history::UndoHistory;
 
 use crate::session::controls::UnmetGoal;
 use crate::session::playback::Playback;
 use crate::session::playback::presentation::{Presenting, Turn};
 use crate::session::view::Remark;
-use undo::undoable;
-use undo_history::UndoHistory;
 
 /// An action that is in the script now. One in the past has started a branch.
 pub(crate) struct ScriptedAction {

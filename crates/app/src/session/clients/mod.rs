@@ -3,9 +3,10 @@
 pub(crate) mod order;
 pub(crate) mod requests;
 
+use flotilla_explain::Run;
+use flotilla_explain::facts::{Holdup, blocked_hint, is_searching};
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::facts::{Holdup, blocked_hint, is_searching};
-use flotilla_simulator::scenario::{NodeSelector, Run, Verb};
+use flotilla_simulator::scenario::{NodeSelector, Verb};
 use flotilla_simulator::sim::{ReadFrom, RequestState, World};
 
 use crate::session::view::{CLIENTS_MAX, ClientView};

@@ -1,6 +1,6 @@
 //! Orders the list of requests: each stands where it was last sent.
 
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::{Explained, Run};
 
 use crate::session::view::RequestView;
 

@@ -1,7 +1,7 @@
 //! Makes the views of the user's requests.
 
-use flotilla_simulator::explain::facts::{Holdup, MissingResult, is_searching};
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
+use flotilla_explain::facts::{Holdup, MissingResult, is_searching};
 use flotilla_simulator::sim::{SearchWait, Sender, World};
 
 use crate::session::view::{RequestFlaw, RequestSender, RequestView};

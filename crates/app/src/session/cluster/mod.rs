@@ -4,9 +4,9 @@ pub(crate) mod flights;
 
 use std::rc::Rc;
 
+use flotilla_explain::state::waiting;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Configuration, NodeId, NodeSet, Role};
-use flotilla_simulator::explain::state::waiting;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{NetworkChange, Outcome, Server, World};
 
 use crate::session::view::{DiskView, NodeView, OperationView, RequestFlaw, RoleView};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use flotilla_decision::{Decision, Decisions};
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
 use flotilla_timeline::{BranchId, Timeline};
 
 /// A stretch reaches this many events to either side. Among nine servers, that is five rounds of messages.

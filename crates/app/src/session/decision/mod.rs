@@ -7,16 +7,16 @@ mod quiz;
 
 use std::rc::Rc;
 
+use cache::{DecisionCache, ScriptKey};
 use flotilla_decision::{Decision, Decisions, Quiz, QuizAnswer};
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::sim::Host;
 use flotilla_timeline::Moment;
+pub(crate) use quiz::can_ask;
 
 use crate::session::act::DecisionAct;
 use crate::session::playback::{Playback, stops};
 use crate::session::selection::Selection;
-use cache::{DecisionCache, ScriptKey};
-pub(crate) use quiz::can_ask;
 
 /// The decision in the tab *Why*.
 #[derive(Clone, Debug)]

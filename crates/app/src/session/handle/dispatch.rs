@@ -4,8 +4,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::Config;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::Timeline;

@@ -1,5 +1,7 @@
 //! Stops time in a page that is left alone, so that it does not use the processor for ever.
 
+use flotilla_explain::Explained;
+
 use crate::session::headline::HeadlineStatus;
 use crate::session::playback::Playback;
 use crate::session::view::Remark;

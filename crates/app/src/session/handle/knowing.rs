@@ -1,8 +1,8 @@
 //! What one server knows, as the page asks for it.
 
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::facts::Holdup;
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::facts::Holdup;
 use flotilla_text::i18n::Lang;
 
 use super::Session;

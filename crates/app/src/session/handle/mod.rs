@@ -18,18 +18,24 @@ mod twin;
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
+use dispatch::SessionState;
 use flotilla_exam::Logs;
+use flotilla_explain::answer::Reasoning;
+use flotilla_explain::narration::{Narration, RunStory};
+use flotilla_explain::state::{Subject, Why};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::Time;
 use flotilla_rules::answer_with_rules;
 use flotilla_simulator::check::Suspects;
-use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::narration::{Narration, RunStory};
-use flotilla_simulator::explain::state::{Subject, Why};
 use flotilla_simulator::scenario::lesson::PictureParts;
-use flotilla_simulator::scenario::{LIVE_TITLE, Report, Run, Scenario, Verb};
+use flotilla_simulator::scenario::{LIVE_TITLE, Report, Scenario, Verb};
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::{AUTOMATIC, Lecture, Presentation, SharedRun};
 use flotilla_timeline::{Moment, Timeline};
+use frame_request::FrameRequest;
+use lecturing::LectureView;
+use run_history::{RunHistory, RunMove};
+use twin::Twin;
 
 use crate::by_address::ByAddress;
 use crate::host::Clock;
@@ -51,11 +57,6 @@ use crate::session::view::{
 };
 use crate::session::{actions, lesson_card, timers};
 use crate::settings::StartingPoint;
-use dispatch::SessionState;
-use frame_request::FrameRequest;
-use lecturing::LectureView;
-use run_history::{RunHistory, RunMove};
-use twin::Twin;
 
 /// A handle to a run. Clones share one session.
 #[derive(Clone)]

@@ -1,12 +1,10 @@
 //! Watches the free lab come to rest. The headline then tells what came of the last action, and hopeless elections become rare.
 
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::narration::{Narration, RestingHeadline, Situation, lasting_reign};
+use flotilla_explain::wording::Topic;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Span, Term, Time};
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::narration::{
-    Narration, RestingHeadline, Situation, lasting_reign,
-};
-use flotilla_simulator::explain::wording::Topic;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::World;
 
 /// The least wall time between two election timeouts in a hopeless cluster: fewer than 15 terms a minute.

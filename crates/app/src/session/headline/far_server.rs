@@ -1,9 +1,10 @@
 //! Tells a step that changes many links of one server. Each link is an event, so the narrator would name only the last.
 
+use flotilla_explain::Run;
+use flotilla_explain::narration::Narration;
+use flotilla_explain::wording::Several;
 use flotilla_raft::{NodeId, NodeSet, Span};
-use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::explain::wording::Several;
-use flotilla_simulator::scenario::{Links, Run, Selector, Verb};
+use flotilla_simulator::scenario::{Links, Selector, Verb};
 use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::catalogue;
 

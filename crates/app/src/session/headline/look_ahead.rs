@@ -1,9 +1,10 @@
 //! Plays a copy of the run a little ahead of the playhead, to find the next event that gets the headline.
 
 use flotilla_decision::{Decision, TurningPoint};
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_timeline::Moment;
 
 use super::catching_up::{CatchUp, CatchUpStage};

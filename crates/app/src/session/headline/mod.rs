@@ -24,15 +24,16 @@ mod remedy;
 mod rewording;
 mod turning_point;
 
-use flotilla_simulator::explain::narration::Narration;
+use flotilla_explain::Explained;
+use flotilla_explain::narration::Narration;
 use flotilla_timeline::Moment;
+use on_screen::ShownHeadline;
+use rewording::up_to_date;
+use turning_point::PastWaits;
 
 use crate::session::decision::Deciding;
 use crate::session::decision::cache::ScriptKey;
 use crate::session::playback::Playback;
-use on_screen::ShownHeadline;
-use rewording::up_to_date;
-use turning_point::PastWaits;
 
 /// The way in which the user is at the button *Why?*.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -6,7 +6,8 @@
 use std::rc::Rc;
 
 use flotilla_decision::{Decision, told_by};
-use flotilla_simulator::explain::narration::{Narration, Situation};
+use flotilla_explain::Explained;
+use flotilla_explain::narration::{Narration, Situation};
 use flotilla_text::i18n::{Translated, paragraph};
 
 use super::at_rest::{SOON, may_be_told};

@@ -1,8 +1,8 @@
 //! Remembers the headline that is on the screen during one stretch of movement, and how long it has been there.
 
-use flotilla_simulator::explain::narration::{Narration, Sentence};
-use flotilla_simulator::explain::wording::Line;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::narration::{Narration, Sentence};
+use flotilla_explain::wording::Line;
+use flotilla_explain::{Explained, Run};
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Moment;
 

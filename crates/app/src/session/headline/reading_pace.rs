@@ -1,6 +1,7 @@
 //! Plays each frame at a pace at which its headline can be read.
 
 use flotilla_decision::TurningPoint;
+use flotilla_explain::Explained;
 use flotilla_timeline::share::AUTOMATIC;
 
 use super::at_rest::RestWatch;

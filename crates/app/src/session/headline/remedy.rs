@@ -2,9 +2,9 @@
 
 use std::slice;
 
-use flotilla_simulator::explain::narration::Situation;
-use flotilla_simulator::explain::wording::{ElectionLoopCause, InWords};
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::Run;
+use flotilla_explain::narration::Situation;
+use flotilla_explain::wording::{ElectionLoopCause, InWords};
 use flotilla_simulator::sim::Server;
 
 use crate::session::act::Act;

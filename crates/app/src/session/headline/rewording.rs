@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use flotilla_raft::{NodeId, NodeSet, Span, Time};
-use flotilla_simulator::check::Detail;
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::narration::{
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::narration::{
     ActionResult, BrokenAssumption, Narration, RestingHeadline, Sentence,
 };
-use flotilla_simulator::explain::wording::{Damage, Line};
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::wording::{Damage, Line};
+use flotilla_explain::{Explained, Run};
+use flotilla_raft::{NodeId, NodeSet, Span, Time};
+use flotilla_simulator::check::Detail;
 use flotilla_simulator::sim::{Server, World};
 use flotilla_text::i18n::{Translated, catalogue};
 

@@ -1,9 +1,9 @@
 //! How long time stands at a turning point, and how often it may do so.
 
 use flotilla_decision::TurningPoint;
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::narration::Narration;
+use flotilla_explain::{Explained, Run};
 
 /// The length of a wait, in wall seconds.
 const USUAL_SECONDS: f64 = 3.0;

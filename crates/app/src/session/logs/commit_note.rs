@@ -1,8 +1,8 @@
 //! Names the entry about whose commit the rows of the table would mislead.
 
+use flotilla_explain::facts::{MisleadingCommit, namesakes};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Entry, LogIndex, Payload};
-use flotilla_simulator::explain::facts::{MisleadingCommit, namesakes};
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::{Operation, SharedCommand};
 use flotilla_simulator::sim::{Server, World, is_starting_entry};
 use flotilla_text::i18n::width_in_letters;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::narration::Sentence;
+use flotilla_explain::{Explained, Run};
 
 use crate::by_address::ByAddress;
 use crate::session::view::{FeaturedEntries, LogView, View};

@@ -3,9 +3,9 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use flotilla_explain::facts::{self, first_where, marks};
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Body, Configuration, Entry, Log, LogIndex, Payload, RuleChange, Term};
-use flotilla_simulator::explain::facts::{self, first_where, marks};
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Server, World, is_starting_entry};
 

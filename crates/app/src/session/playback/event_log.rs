@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::VecDeque;
 
-use flotilla_simulator::explain::wording::event_lines;
+use flotilla_explain::wording::event_lines;
 use flotilla_simulator::sim::World;
 
 use crate::session::view::{EventLog, LoggedEvent};

@@ -17,10 +17,15 @@ pub(crate) mod watch;
 
 use std::rc::Rc;
 
+use flotilla_explain::Run;
 use flotilla_simulator::scenario::lesson::Card;
-use flotilla_simulator::scenario::{Run, Step, Verb};
+use flotilla_simulator::scenario::{Step, Verb};
 use flotilla_timeline::share::{AUTOMATIC, Presentation, SharedRun};
 use flotilla_timeline::{Branch, BranchId, Moment, Timeline};
+use origin::RunOrigin;
+use player::{PlayState, Player};
+use playhead::Playhead;
+use presentation::Presenting;
 
 use crate::by_address::ByAddress;
 use crate::host::Clock;
@@ -30,10 +35,6 @@ use crate::session::cluster::flights;
 use crate::session::controls::{Controls, Permission};
 use crate::session::selection::Selection;
 use crate::session::view::{Remark, RunId};
-use origin::RunOrigin;
-use player::{PlayState, Player};
-use playhead::Playhead;
-use presentation::Presenting;
 
 /// Above so many simulated seconds per second, nobody could read a decision.
 const SPEED_MAX: f64 = 0.1;

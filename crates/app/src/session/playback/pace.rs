@@ -1,7 +1,7 @@
 //! Decides how much simulated time passes in a frame while the run plays.
 
+use flotilla_explain::Run;
 use flotilla_raft::Span;
-use flotilla_simulator::scenario::Run;
 use flotilla_timeline::Tempo;
 use flotilla_timeline::share::AUTOMATIC;
 

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::{
     BranchId, Direction, EventFilter, JourneyProgress, Moment, PlayOutcome, Timeline,

@@ -2,8 +2,9 @@
 
 use flotilla_course::challenge::{last_stop, stop_after};
 use flotilla_decision::Decisions;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::Happening;
 use flotilla_timeline::{Moment, Timeline};
 

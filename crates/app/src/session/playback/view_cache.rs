@@ -3,9 +3,9 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{LogIndex, Payload, Term};
 use flotilla_simulator::check::Violation;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, Server, World};
 
 use crate::session::clients::order::in_list_order;

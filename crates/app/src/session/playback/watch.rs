@@ -5,8 +5,9 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Advance;
 use flotilla_timeline::{Branch, BranchId, Timeline};
 
 use super::deadline::Deadline;

@@ -9,14 +9,17 @@ pub(crate) mod suspects;
 use std::rc::Rc;
 
 use flotilla_decision::DecisionInput;
+use flotilla_explain::facts::marks;
+use flotilla_explain::state::waiting;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{LogIndex, NodeId, Span, Time};
 use flotilla_simulator::check::Suspects;
-use flotilla_simulator::explain::facts::marks;
-use flotilla_simulator::explain::state::waiting;
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
-use flotilla_simulator::scenario::{Run, Verb};
 use flotilla_simulator::sim::kv::ClientId;
 use flotilla_simulator::sim::{Action, LegEnd, Outcome, Server, SpanRange, World};
+use resting_flights::place_resting_flights;
+use suspects::suspects;
 
 use crate::by_address::ByAddress;
 use crate::session::actions::verbs;
@@ -33,8 +36,6 @@ use crate::session::view::{
     CHIPS_MAX, Chip, ClientView, FlightView, LogView, NewestOperation, NodeView, RequestFlaw,
     RequestSender, RoleView, Scene, SceneClient, SceneLease, SceneServer, Spotlight, View,
 };
-use resting_flights::place_resting_flights;
-use suspects::suspects;
 
 /// The client names the reason for waiting after this time. A usual write is done before.
 const LATE: Span = Span::from_millis(100);

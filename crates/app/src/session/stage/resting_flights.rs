@@ -1,7 +1,8 @@
 //! Decides where messages are drawn while time stands: at their sender if they have not left it, or else on their link.
 
+use flotilla_explain::Run;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{LegEnd, Server};
 
 use crate::session::controls::StopSource;

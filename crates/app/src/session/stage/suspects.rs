@@ -1,5 +1,6 @@
 //! The servers and the entry that the stage and the table of logs mark as the place of a violation.
 
+use flotilla_explain::Explained;
 use flotilla_raft::{NodeSet, Span};
 use flotilla_simulator::check::{Detail, Suspects, Violation};
 use flotilla_simulator::sim::Server;

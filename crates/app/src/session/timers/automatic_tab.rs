@@ -1,9 +1,9 @@
 //! Decides when the free lab shows *Timers* by itself: from the loss of a leader until the next election has been told.
 //! *Store* stays while a restarted server has yet to rebuild its store.
 
-use flotilla_simulator::explain::facts::marks;
-use flotilla_simulator::explain::narration::Situation;
-use flotilla_simulator::scenario::Run;
+use flotilla_explain::facts::marks;
+use flotilla_explain::narration::Situation;
+use flotilla_explain::{Explained, Run};
 use flotilla_simulator::sim::{Server, World};
 
 use super::Timers;

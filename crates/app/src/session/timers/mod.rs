@@ -17,11 +17,11 @@ use std::rc::Rc;
 
 use flotilla_raft::{Span, Term};
 use flotilla_timeline::{BranchId, Moment};
+pub(crate) use grip::can_grab;
 
 use crate::race::{CrashForecast, RaceResult, RaceStrip};
 use crate::session::act::Act;
 use crate::session::playback::deadline::Deadline;
-pub(crate) use grip::can_grab;
 
 #[derive(Default)]
 pub(crate) struct Timers {

@@ -1,7 +1,7 @@
 //! The lab's clients, and the requests that the user has sent.
 
+use flotilla_explain::facts::MissingResult;
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::facts::MissingResult;
 use flotilla_simulator::sim::{ClientFinding, ClientLetter, OperationRecord, RequestState};
 
 use super::{Label, RequestFlaw};

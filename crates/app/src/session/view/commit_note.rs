@@ -1,7 +1,7 @@
 //! The observer's sentence about a commit. Each row of the table shows only what its server knows, which can mislead.
 
+use flotilla_explain::facts::CommitFact;
 use flotilla_raft::{LogIndex, Term};
-use flotilla_simulator::explain::facts::CommitFact;
 use flotilla_text::i18n::{Lang, paragraph, say};
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,7 +1,7 @@
 //! The lines of the event log.
 
+use flotilla_explain::wording::EventLine;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::EventLine;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct LoggedEvent {

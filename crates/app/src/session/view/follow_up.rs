@@ -1,7 +1,7 @@
 //! The question or the action beside the headline.
 
+use flotilla_explain::wording::{Capital, TheClient};
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::wording::{Capital, TheClient};
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{ClientLetter, NodeChange};
 use flotilla_text::i18n::catalogue;

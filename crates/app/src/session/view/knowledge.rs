@@ -1,8 +1,8 @@
 //! What one server knows. It is made from that server alone, so it cannot betray anything else.
 
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::{Configuration, Log, LogIndex, Node, NodeId, NodeSet, Role, Span, Term, Time};
-use flotilla_simulator::explain::observed::Count;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_simulator::check::Count;
 use flotilla_simulator::sim::Server;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_text::i18n::{Lang, catalogue, paragraph};

@@ -3,8 +3,8 @@
 
 use std::ops::{Range, RangeInclusive};
 
+use flotilla_explain::facts::first_where;
 use flotilla_raft::{Log, LogIndex, Term};
-use flotilla_simulator::explain::facts::first_where;
 use flotilla_simulator::sim::kv::SharedCommand;
 
 /// A fold shows so many slivers at most.

@@ -36,15 +36,15 @@ pub use command_words::{CommandWords, EntryForm, SMALL_LETTER, WHOLE_LETTERS, sh
 pub use commit_note::CommitNote;
 pub use events::{EventLog, LoggedEvent};
 pub use flight::{FlightContent, FlightView, LostFlight};
+use flotilla_explain::answer::Reasoning;
+use flotilla_explain::facts::ClientKnowledge;
+use flotilla_explain::narration::Narration;
+use flotilla_explain::state::OperationWait;
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{
     Configuration, Entry, HardState, Log, LogIndex, NodeId, NodeSet, Payload, Span, Term, Time,
 };
 use flotilla_simulator::check::{Linearizability, Violation};
-use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::facts::ClientKnowledge;
-use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::explain::state::OperationWait;
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Variable;
 pub use flotilla_simulator::sim::EventKind;
 use flotilla_simulator::sim::kv::SharedCommand;

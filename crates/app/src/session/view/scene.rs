@@ -5,9 +5,9 @@ mod label;
 use std::rc::Rc;
 
 use flotilla_decision::DecisionMark;
+use flotilla_explain::wording::InWords;
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Span, Term, Time};
-use flotilla_simulator::explain::observed::Count;
-use flotilla_simulator::explain::wording::InWords;
+use flotilla_simulator::check::Count;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::sim::{Server, SpanRange, Unwritten};
 use flotilla_text::i18n::{Lang, Placeholder, list_with_and};
@@ -407,5 +407,5 @@ pub struct NewestOperation {
     pub record: flotilla_simulator::sim::OperationRecord,
     pub flaw: Option<super::RequestFlaw>,
     /// The reason for waiting, once the operation is late or has been tried twice.
-    pub wait: Option<flotilla_simulator::explain::state::OperationWait>,
+    pub wait: Option<flotilla_explain::state::OperationWait>,
 }

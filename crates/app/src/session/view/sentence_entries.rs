@@ -1,9 +1,9 @@
 //! Finds the entries and the writes that a headline names. The page draws such an entry with its colour and its command.
 
+use flotilla_explain::facts::namesakes;
+use flotilla_explain::narration::{Narration, RestingHeadline, Sentence};
+use flotilla_explain::wording::{EntryFate, Line, short_form};
 use flotilla_raft::{Log, LogIndex, Term};
-use flotilla_simulator::explain::facts::namesakes;
-use flotilla_simulator::explain::narration::{Narration, RestingHeadline, Sentence};
-use flotilla_simulator::explain::wording::{EntryFate, Line, short_form};
 use flotilla_simulator::sim::World;
 use flotilla_simulator::sim::kv::{Operation, SharedCommand};
 use flotilla_text::i18n::{Lang, say};

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use flotilla_explain::wording::EventLine;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::EventLine;
 use flotilla_simulator::scenario::{Failure, Verb};
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::BranchId;

@@ -1,7 +1,8 @@
 //! Carries out the acts of *Why?*: a question, and the visits to its causes.
 
-use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::explain::observed::Occasion;
+use flotilla_explain::Explained;
+use flotilla_explain::narration::Narration;
+use flotilla_explain::observed::Occasion;
 
 use super::{Asking, VisitStart};
 use crate::session::act::{AskedQuestion, WhyAct};

@@ -12,11 +12,12 @@ pub(crate) mod shown_decision;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use flotilla_explain::Run;
+use flotilla_explain::answer::Reasoning;
+use flotilla_explain::narration::Narration;
 use flotilla_raft::Time;
 use flotilla_rules::answer_with_rules;
-use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::scenario::{Run, Scenario};
+use flotilla_simulator::scenario::Scenario;
 use flotilla_timeline::{Moment, Timeline};
 
 use crate::session::act::AskedQuestion;

@@ -5,9 +5,10 @@
 use std::rc::Rc;
 
 use flotilla_decision::{Decision, DecisionMark, Deed, DeedVerb, Operands, told_by};
+use flotilla_explain::Explained;
+use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::narration::Narration;
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::narration::Narration;
 use flotilla_simulator::scenario::lesson::PicturePart;
 
 use crate::session::act::AskedQuestion;

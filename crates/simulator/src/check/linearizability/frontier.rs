@@ -18,8 +18,7 @@
 //!   so any two can change places.
 //! - *A state replaces another if it can do whatever the other can* ([`Linearizer::dominates`]).
 
-use std::collections::BTreeMap;
-use std::collections::{BinaryHeap, HashSet};
+use std::collections::{BTreeMap, BinaryHeap, HashSet};
 
 use super::effect::{KeyEffect, StoredValue};
 

@@ -7,8 +7,7 @@
 //! An operation may stay open for ever. After [`OVERLAP_MAX`] events, the register keeps only its call. If its answer
 //! then brings a value, `late` judges it.
 
-use std::collections::BTreeMap;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::effect::{KeyEffect, KnownEffect, StoredValue};

@@ -1,5 +1,3 @@
-//! These tests drive a bare `World`. With a `Run`, the program of the unit tests would compile all explanations again.
-
 use flotilla_raft::{MembershipChange, Policy, RuleChange};
 
 use super::*;

@@ -3,7 +3,7 @@
 use flotilla_raft::Time;
 use itertools::join;
 
-use super::Run;
+use super::RunState;
 use super::condition::{ConditionOutcome, TimedCondition};
 use crate::scenario::expect;
 use crate::scenario::script::{Expectation, Verb};
@@ -16,7 +16,7 @@ pub(super) struct PendingExpectation {
     condition: TimedCondition,
 }
 
-impl Run {
+impl RunState {
     pub(super) fn expect(&mut self, place: usize, expectation: &Expectation) {
         let now = self.world.now();
         if !expectation.is_awaited() {

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use flotilla_raft::{Span, Time};
 
-use super::Run;
 use super::condition::{ConditionOutcome, TimedCondition};
+use super::{RunState, Runner};
 use crate::scenario::expect;
 use crate::scenario::script::Expectation;
 
@@ -20,7 +20,7 @@ pub(super) struct Goal {
     reached: Option<Time>,
 }
 
-impl Run {
+impl<O> Runner<O> {
     /// Watches for any one of the goals from that time on, without a deadline. The first says how long it must last.
     pub fn watch_any_goal(&mut self, from: Time, goals: &[Expectation]) {
         let Some(first) = goals.first() else { return };
@@ -28,14 +28,16 @@ impl Run {
             within: Some(Span(u64::MAX - from.0)),
             ..first.clone()
         };
-        self.goal = Some(Goal {
+        self.state.goal = Some(Goal {
             from,
             condition: TimedCondition::of(&patient, from),
             alternatives: goals.into(),
             reached: None,
         });
     }
+}
 
+impl RunState {
     /// The goals for which the run watches.
     pub fn goals(&self) -> &[Expectation] {
         self.goal.as_ref().map_or(&[], |goal| &goal.alternatives)

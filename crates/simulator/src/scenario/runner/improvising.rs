@@ -4,20 +4,22 @@ use std::sync::Arc;
 
 use flotilla_raft::{Span, Time};
 
-use super::Run;
+use super::{Observer, RunState, Runner};
 use crate::scenario::script::{Step, Verb};
 use crate::scenario::{MAX_DURATION, MAX_STEPS};
 use crate::sim::obstacle::Obstacle;
 
-impl Run {
+impl RunState {
     /// Checks that this could be done now.
     ///
     /// # Errors
     /// The reason why it cannot.
     pub fn check(&self, verb: &Verb) -> Result<(), Obstacle> {
-        self.clone().prepare(verb, &mut |_| {})
+        self.bare().prepare(verb, &mut |_| {})
     }
+}
 
+impl<O: Observer> Runner<O> {
     /// Does something now, and adds it to the script as a step. A new run of that script is the same, event for event.
     /// Later steps of the script stay.
     ///
@@ -45,8 +47,8 @@ impl Run {
             line: Step::NO_LINE,
             verb,
         };
-        let steps = &mut Arc::make_mut(&mut self.scenario).steps;
-        steps.insert(self.next_step, step);
+        let steps = &mut Arc::make_mut(&mut self.state.scenario).steps;
+        steps.insert(self.state.next_step, step);
         self.take_step(at);
         self.tick();
         seen(self);
@@ -68,7 +70,7 @@ impl Run {
         }
         self.finish_step(seen);
         // This takes messages to a paused node out of flight, so that the check does not find them.
-        self.world.next_time();
+        self.state.world.next_time();
         let actions = verb.actions(&self.world)?;
         actions
             .iter()
@@ -85,7 +87,7 @@ impl Run {
 
     /// Carries out the remaining actions of the last step.
     fn finish_step(&mut self, seen: &mut dyn FnMut(&Self)) {
-        while let Some(decided) = self.decided.pop_front() {
+        while let Some(decided) = self.state.decided.pop_front() {
             self.carry_out(decided);
             self.tick();
             seen(self);

@@ -4,6 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use flotilla_raft::{LogIndex, Time};
+use flotilla_text::i18n::{Lang, say};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -32,6 +33,30 @@ pub enum Operation {
 }
 
 impl Operation {
+    /// The operation for readers: `write x=1`, `read x`. `to_string()` has the words of the file formats.
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Self::Put { key, value } => say!(lang, "write {key}={value}", key, value),
+            Self::Get { key } => say!(lang, "read {key}", key),
+            Self::Delete { key } => say!(lang, "delete {key}", key),
+            Self::Cas { key, expect, value } if expect.is_empty() => say!(
+                lang,
+                /// A compare-and-set, which writes only if the key has no value.
+                "{key}={value} if empty",
+                key,
+                value
+            ),
+            Self::Cas { key, expect, value } => say!(
+                lang,
+                /// A compare-and-set, which writes only if the key has the expected value.
+                "{key}={value} if it is {expect}",
+                key,
+                value,
+                expect
+            ),
+        }
+    }
+
     pub fn key(&self) -> &Arc<str> {
         match self {
             Self::Put { key, .. }

@@ -256,7 +256,7 @@ impl World {
     }
 
     /// `true` if the last event was the arrival of a leg of such a request.
-    pub(crate) fn has_delivered_for_lab_client(&self) -> bool {
+    pub fn has_delivered_for_lab_client(&self) -> bool {
         self.ended_legs
             .first()
             .is_some_and(|leg| self.trail(leg.operation).is_some())
@@ -282,14 +282,14 @@ impl World {
     }
 
     /// `true` if a request has searched for longer than an election takes, and still has no leader to find.
-    pub(crate) fn searches_in_vain(&self, operation: u64) -> bool {
+    pub fn searches_in_vain(&self, operation: u64) -> bool {
         self.lab_client_of(operation).is_some_and(|client| {
             client.pauses(operation) >= SHORT_PAUSES && !self.reaches_leader(client.beside)
         })
     }
 
     /// `true` during the first pause of such a search.
-    pub(crate) fn begins_to_search_in_vain(&self, operation: u64) -> bool {
+    pub fn begins_to_search_in_vain(&self, operation: u64) -> bool {
         self.searches_in_vain(operation)
             && self.lab_client_of(operation).is_some_and(|client| {
                 client.pauses(operation) == SHORT_PAUSES

@@ -104,7 +104,7 @@ impl World {
     }
 
     /// Returns the last leader that a node named and the proxy did not ask.
-    pub(crate) const fn proxy_declined(&self) -> Option<DeclinedHint> {
+    pub const fn proxy_declined(&self) -> Option<DeclinedHint> {
         self.proxy.last_declined()
     }
 

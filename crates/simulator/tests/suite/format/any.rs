@@ -1,8 +1,7 @@
 //! Any text gives a scenario or an error. Reading it ends and does not panic.
 
-use proptest::prelude::*;
-
 use flotilla_simulator::scenario::{MAX_ERRORS, MAX_FILE_BYTES, parse};
+use proptest::prelude::*;
 
 const SEEDLING: &str = r#"title = "t"
 seed = "7"

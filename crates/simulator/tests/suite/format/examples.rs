@@ -4,14 +4,14 @@ use flotilla_raft::{
     ClockBound, Configuration, LogIndex, MessageKind, NodeId, NodeSet, Policy, RuleChange, Span,
     Term, Time,
 };
-
-use super::right;
 use flotilla_simulator::scenario::{Expectation, ExpectedFact, ExpectedRole, Fact, Verb, write};
 use flotilla_simulator::sim::kv::ClientId;
 use flotilla_simulator::sim::{
     ClientsConfig, ClockRate, Config, DiskConfig, Distance, NetworkConfig, NodeChange, Probability,
     ProxyConfig, RaftConfig, RaisedTerms, ReadFrom, ReadMode, SpanRange, StartState,
 };
+
+use super::right;
 
 fn node(number: u8) -> NodeId {
     NodeId::new(number).unwrap()

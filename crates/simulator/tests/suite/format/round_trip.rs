@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{
-    MAX_DURATION, NodeWord, Run, Scenario, Step, Verb, parse, write,
+    BareRun, MAX_DURATION, NodeWord, Scenario, Step, Verb, parse, write,
 };
 use proptest::prelude::*;
 
@@ -65,7 +65,7 @@ proptest! {
     ) {
         let everything = everything();
         let config = if has_settings { everything.config.clone() } else { Default::default() };
-        let mut run = Run::live(config, seed);
+        let mut run = BareRun::live(config, seed);
         for (which, wait) in acts {
             let Step { verb, .. } = which.get(&everything.steps);
             let mut verb = verb.clone();
@@ -86,7 +86,7 @@ proptest! {
             // A file numbers clients in the order in which it names them.
             return Ok(());
         }
-        let mut again = Run::new(Arc::new(written), seed);
+        let mut again = BareRun::new(Arc::new(written), seed);
         again.extend();
         while again.ticks() < run.ticks() {
             again.advance(Time(u64::MAX));
@@ -98,7 +98,7 @@ proptest! {
 
 #[test]
 fn refuses_actions_beyond_time_limit() {
-    let mut run = Run::live(Default::default(), 1);
+    let mut run = BareRun::live(Default::default(), 1);
     run.improvise(Verb::Crash(NodeWord::All.into()))
         .expect("all are up");
     run.run_to(Time::ZERO + MAX_DURATION + Span::from_secs(1));

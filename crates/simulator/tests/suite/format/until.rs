@@ -1,9 +1,9 @@
 //! The times of steps and the end of the run.
 
 use flotilla_raft::Time;
+use flotilla_simulator::scenario::Scenario;
 
 use super::right;
-use flotilla_simulator::scenario::Scenario;
 
 fn times(scenario: &Scenario) -> Vec<(u64, u32)> {
     let steps = scenario.steps.iter();

@@ -1,9 +1,10 @@
 //! Wrong files, with the position and the words of every error.
 
-use super::{errors, right};
 use flotilla_simulator::scenario::{
     MAX_ERRORS, MAX_FILE_BYTES, MAX_STEPS, MAX_TITLE_CHARS, MAX_VALUE_CHARS, parse,
 };
+
+use super::{errors, right};
 
 #[test]
 fn errors_give_position_and_reason() {

@@ -2,14 +2,14 @@
 
 use flotilla_raft::{LogIndex, Payload, RequestWait};
 use flotilla_search::hunt::Hunt;
-use flotilla_simulator::scenario::Run;
+use flotilla_simulator::scenario::BareRun;
 use flotilla_simulator::sim::{Config, Server};
-use test_support::{at_millis, file, run, run_of};
+use test_support::{at_millis, file, run};
 
 use super::{holds, server, terms};
 
 /// S1 leads three servers from 1 ms on, and gets a write at 200 ms. Only steps start elections.
-fn write_and_then(raft: &str, steps: &str) -> Run {
+fn write_and_then(raft: &str, steps: &str) -> BareRun {
     run(&format!(
         r#"
 title = "One write"
@@ -124,7 +124,7 @@ step = [
 fn wrong_rule_still_applies_retry() {
     let mut scenario = (*file("wrong-rules/no-client-dedup")).clone();
     scenario.config.raft.append_once = true;
-    holds(&mut run_of(scenario.into()));
+    holds(&mut BareRun::of(scenario));
 }
 
 /// Finds the later copies by comparing each entry with all before it.

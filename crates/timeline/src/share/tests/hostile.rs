@@ -4,7 +4,8 @@
 use std::fmt::Write;
 use std::sync::LazyLock;
 
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_explain::Run;
+use flotilla_simulator::scenario::Advance;
 use flotilla_simulator::sim::Stream;
 
 use super::*;

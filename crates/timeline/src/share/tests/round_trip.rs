@@ -1,8 +1,9 @@
 //! Any run opens as it was shared, and a changed link does not open.
 
+use flotilla_explain::Run;
 use flotilla_raft::{Policy, RuleChange};
 use flotilla_search::hunt::Hunt;
-use flotilla_simulator::scenario::{Run, Step, Verb};
+use flotilla_simulator::scenario::{Step, Verb};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use proptest::prelude::*;
 
@@ -10,7 +11,7 @@ use super::*;
 use crate::BranchId;
 
 fn digest(scenario: &Scenario) -> u64 {
-    let mut run = Run::new(scenario.clone().into(), scenario.seed);
+    let mut run = Run::of(scenario.clone());
     run.run_to_end();
     run.world().digest().value()
 }

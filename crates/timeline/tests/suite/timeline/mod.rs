@@ -6,15 +6,16 @@ mod walk;
 
 use std::sync::Arc;
 
+use flotilla_explain::{Explained, Run};
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::metrics::FigureLine;
-use flotilla_simulator::scenario::{self, Run, Scenario, Selector, Verb};
+use flotilla_simulator::scenario::{self, Scenario, Selector, Verb};
 use flotilla_timeline::{
     Branch, Direction, EventFilter, Granularity, JourneyProgress, MarkKind, MarkKinds, Moment,
     PlayOutcome, SearchTarget, Timeline,
 };
 use proptest::prelude::*;
-use test_support::{run, run_of, s, scenario};
+use test_support::{s, scenario};
 use walk::{Target, parts_at, ticks_with, ticks_with_line};
 
 /// Ticks per call, as in one frame of the page. It is small, so that journeys take several calls.
@@ -41,7 +42,7 @@ fn full_state(run: &Run) -> String {
 
 /// Runs the script to the moment without a timeline.
 fn straight(script: &Arc<Scenario>, goes_on: bool, moment: Moment) -> Run {
-    let mut run = run_of(script.clone());
+    let mut run = Run::of(script.clone());
     if goes_on {
         run.extend();
     }
@@ -113,13 +114,13 @@ const fn coarse(seed: u64) -> Granularity {
 }
 
 fn wild(seed: u64) -> Run {
-    run(&format!(
+    Run::of(scenario(&format!(
         "title = \"wild\"\nseed = {seed}\nuntil = \"9s\"\n[raft]\nsnapshot_after = 20\n[disk]\nsync = \"0ms..5ms\"\n\
          [[step]]\nload = {{ clients = 3, rate = 60, keys = 4, writes = 0.6, until = \"7s\" }}\n\
          [[step]]\nat = \"1s\"\nchaos = {{ until = \"6s\" }}\n\
          [[step]]\nat = \"2s\"\nexpect = {{ leader = \"some\", within = \"4s\" }}\n\
          [[step]]\nat = \"7s\"\nsnapshot = \"all\"\n"
-    ))
+    )))
 }
 
 /// A user's next move or act.
@@ -459,7 +460,7 @@ fn can_act_on_oversized_branch() {
 
 #[test]
 fn runaway_run_stops_and_can_rewind() {
-    let mut timeline = Timeline::new(run(STORM));
+    let mut timeline = Timeline::new(Run::of(scenario(STORM)));
     timeline.seek(Time(3_600_000_000));
     assert_eq!(arrive(&mut timeline), JourneyProgress::TooLarge);
     let weight = timeline.run().world().weight();
@@ -515,7 +516,7 @@ fn switching_branch_during_seek_mixes_nothing() {
 #[test]
 fn end_is_judged_after_last_due_event() {
     let text = "title = \"t\"\nuntil = \"1s\"\n[[step]]\nat = \"1s\"\nheal = true\n";
-    let mut timeline = Timeline::new(run(text));
+    let mut timeline = Timeline::new(Run::of(scenario(text)));
     for act in [
         Act::Seek(2_000_000),
         Act::StepBack,
@@ -530,7 +531,7 @@ fn end_is_judged_after_last_due_event() {
 
 #[test]
 fn stepping_reaches_end_of_scenario() {
-    let mut timeline = Timeline::new(run("title = \"t\"\nuntil = \"1s\"\n"));
+    let mut timeline = Timeline::new(Run::of(scenario("title = \"t\"\nuntil = \"1s\"\n")));
     timeline.seek(Time(990_000));
     arrive(&mut timeline);
     for _ in 0..100 {
@@ -554,9 +555,9 @@ fn find_next(timeline: &mut Timeline, kind: MarkKind) -> JourneyProgress {
 
 #[test]
 fn search_finds_a_chosen_timeout_and_a_reply_to_lose() {
-    let mut timeline = Timeline::new(run(
+    let mut timeline = Timeline::new(Run::of(scenario(
         "title = 't'\nuntil = '2s'\nstep = [{ at = '1s', timer = { node = 'S2', lasts = '280ms' } }, { at = '1500ms', lose_reply = 'S1' }]",
-    ));
+    )));
     for (kind, at) in [(MarkKind::Node, 1_000_000), (MarkKind::Network, 1_500_000)] {
         assert_eq!(find_next(&mut timeline, kind), JourneyProgress::Arrived);
         assert_eq!(timeline.moment().at, Time(at));
@@ -565,7 +566,7 @@ fn search_finds_a_chosen_timeout_and_a_reply_to_lose() {
 
 #[test]
 fn failed_search_leaves_no_future() {
-    let mut timeline = Timeline::new(run("title = \"t\"\nuntil = \"2s\"\n"));
+    let mut timeline = Timeline::new(Run::of(scenario("title = \"t\"\nuntil = \"2s\"\n")));
     for at in [1_000_000, 2_000_000] {
         timeline.seek(Time(at));
         arrive(&mut timeline);
@@ -582,9 +583,9 @@ fn failed_search_leaves_no_future() {
 
 #[test]
 fn search_continues_past_end_of_scenario() {
-    let mut timeline = Timeline::new(run(
+    let mut timeline = Timeline::new(Run::of(scenario(
         "title = \"t\"\nuntil = \"2s\"\n[[step]]\nat = \"1900ms\"\ncrash = \"leader\"\n",
-    ));
+    )));
     timeline.seek(Time(1_950_000));
     arrive(&mut timeline);
     assert_eq!(
@@ -599,7 +600,7 @@ fn search_continues_past_end_of_scenario() {
     wrong
         .steps
         .retain(|step| !matches!(step.verb, Verb::Expect(_)));
-    let mut timeline = Timeline::new(run_of(Arc::new(wrong)));
+    let mut timeline = Timeline::new(Run::of(Arc::new(wrong)));
     assert_eq!(
         find_next(&mut timeline, MarkKind::Violation),
         JourneyProgress::Arrived
@@ -690,7 +691,8 @@ fn finds_notable_events_in_both_directions() {
 
 #[test]
 fn next_notable_event_is_result_of_action() {
-    let mut timeline = Timeline::new(run(r#"
+    let mut timeline = Timeline::new(Run::of(scenario(
+        r#"
 title = "What comes of it"
 nodes = 3
 [network]
@@ -712,7 +714,8 @@ heal = true
 [[step]]
 at = "4s"
 crash = "leader"
-"#));
+"#,
+    )));
     let wanted = EventFilter {
         sought: SearchTarget::Kinds(MarkKinds::of_cluster()),
         node: None,

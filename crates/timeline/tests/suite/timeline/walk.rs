@@ -3,12 +3,12 @@
 
 use std::sync::Arc;
 
+use flotilla_explain::Run;
 use flotilla_raft::{Node, NodeId, NodeSet, Role, Rule, Time};
 use flotilla_simulator::metrics::FigureLine;
-use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_simulator::scenario::{Advance, Scenario};
 use flotilla_simulator::sim::{Happening, OperationStep, Server, World};
 use flotilla_timeline::{Branch, MarkKind, Moment, Timeline};
-use test_support::run_of;
 
 use super::Act;
 
@@ -41,7 +41,7 @@ fn walk(
     until: Time,
     mut each: impl FnMut(&Walked) -> bool,
 ) -> Run {
-    let mut run = run_of(script.clone());
+    let mut run = Run::of(script.clone());
     if goes_on {
         run.extend();
     }

@@ -2,8 +2,8 @@
 
 use flotilla_app::learn::{CardMsg, LearnMsg, LessonState, NextAction, ShownAttack};
 use flotilla_course::{AttackOutcome, ProofPremise, attack_wording};
+use flotilla_explain::Run;
 use flotilla_rules::{THEOREMS, gist};
-use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::{Attack, Phrase, ProofStep};
 use flotilla_text::i18n::{between_sentences, paragraph};
 use yew::prelude::*;

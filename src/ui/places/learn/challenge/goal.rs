@@ -3,8 +3,9 @@
 use flotilla_app::learn::LessonState;
 use flotilla_course::challenge::{GoalLogs, checklist, goal_logs, log_terms, nearest_goal};
 use flotilla_course::fact_text;
+use flotilla_explain::Run;
 use flotilla_raft::Term;
-use flotilla_simulator::scenario::{Fact, Run};
+use flotilla_simulator::scenario::Fact;
 use flotilla_simulator::sim::World;
 use flotilla_text::i18n::Lang;
 use yew::prelude::*;

@@ -4,8 +4,8 @@ use flotilla_app::learn::LessonState;
 use flotilla_app::session::act::Act;
 use flotilla_course::challenge::{DeadEnd, action_count};
 use flotilla_course::feedback;
+use flotilla_explain::Run;
 use flotilla_rules::definition;
-use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::{Lang, paragraph};
 use yew::prelude::*;
 

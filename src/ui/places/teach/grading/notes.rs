@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::grading::GradingMsg;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_explain::wording::Rounded;
 use yew::prelude::*;
 
 use super::answers::checked_answer;

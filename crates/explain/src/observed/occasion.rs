@@ -1,0 +1,43 @@
+//! An event of the run, and who made it happen.
+
+use flotilla_raft::Time;
+use flotilla_simulator::scenario::Initiator;
+use flotilla_simulator::sim::World;
+
+/// An event of the run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Occasion {
+    pub event: u64,
+    pub at: Time,
+    pub initiator: Initiator,
+}
+
+impl Occasion {
+    pub(crate) const fn now(world: &World, initiator: Initiator) -> Self {
+        Self {
+            event: world.events(),
+            at: world.now(),
+            initiator,
+        }
+    }
+
+    pub(crate) const fn is_by_action(self) -> bool {
+        matches!(self.initiator, Initiator::Step(_) | Initiator::Program)
+    }
+
+    pub(crate) const fn action(self) -> ActionId {
+        match self.initiator {
+            Initiator::Step(index) => ActionId::Step(index),
+            Initiator::Program | Initiator::RandomFault | Initiator::Start | Initiator::Servers => {
+                ActionId::Event(self.event)
+            }
+        }
+    }
+}
+
+/// Tells actions apart. A step such as "crash all" is one action, although it takes several events.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum ActionId {
+    Step(usize),
+    Event(u64),
+}
