@@ -5,7 +5,8 @@ use std::ops::ControlFlow;
 use flotilla_simulator::scenario::{BareRun, Scenario};
 
 use super::aim::{Additions, Aim};
-use super::{FoundViolation, Hunt, Shrinking, replay, schedule};
+use super::schedule::Schedule;
+use super::{FoundViolation, Hunt, Shrinking, replay};
 
 /// A hunt that finds only a [`harm`](super::harm), or a violation of liveness. Its runs use Figure 2 and the
 /// `additions`, and no random loss or duplication.
@@ -17,9 +18,7 @@ pub struct HarmHunt {
 
 impl HarmHunt {
     pub fn seed(&self, seed: u64) -> Option<FoundViolation> {
-        let aim = Aim::Harm(self.additions);
-        let run = schedule::run(&self.hunt, aim, seed);
-        FoundViolation::of(&run, aim.first_violation(&run)?)
+        Schedule::new(&self.hunt, Aim::Harm(self.additions), seed).find()
     }
 
     /// Like [`FoundViolation::shrunk`], but keeps a given number of servers. Awaits `pause` after every candidate,

@@ -38,6 +38,7 @@ use flotilla_simulator::scenario::{
     BareRun, Expectation, ExpectedFact, Fact, RunState, Scenario, Step, Verb, write,
 };
 pub use harm::{HarmHunt, replay_to_harm};
+use schedule::Schedule;
 pub use shrink::Shrinking;
 
 /// The parameters of a search.
@@ -71,13 +72,12 @@ pub struct FoundViolation {
 impl Hunt {
     /// Runs the schedule of a seed; `None` if it violates nothing.
     pub fn seed(&self, seed: u64) -> Option<FoundViolation> {
-        let run = self.run(seed);
-        FoundViolation::of(&run, Aim::AnyViolation.first_violation(&run)?)
+        Schedule::new(self, Aim::AnyViolation, seed).find()
     }
 
     /// Runs the schedule of a seed to its end or its first violation. The run's scenario has the drawn steps.
     pub fn run(&self, seed: u64) -> BareRun {
-        schedule::run(self, Aim::AnyViolation, seed)
+        Schedule::new(self, Aim::AnyViolation, seed).play()
     }
 }
 

@@ -1,7 +1,5 @@
 //! Runs a schedule: draws steps while the cluster runs, then lets it recover.
 
-use std::sync::Arc;
-
 use flotilla_raft::{MessageKind, Rule, Span, Time};
 use flotilla_simulator::scenario::{Advance, BareRun, Scenario, Step, Verb};
 use flotilla_simulator::sim::{Happening, Stream, World};
@@ -12,7 +10,7 @@ use super::ending::Ending;
 use super::plot::Plot;
 use super::setting::percent;
 use super::verbs::{VerbSource, is_contested};
-use super::{Hunt, setting};
+use super::{FoundViolation, Hunt, setting};
 
 /// The quiet time at the end, in longest election timeouts. It is long enough for the check of liveness.
 const REST_ELECTION_TIMEOUTS: u64 = 11;
@@ -22,49 +20,65 @@ const WATCH_MAX: Span = Span::from_millis(600);
 /// The number of attempts to draw a possible step before time advances.
 const TRIES: usize = 8;
 
-/// Runs the schedule of a seed to its end or its first violation.
-pub(super) fn run(hunt: &Hunt, aim: Aim, seed: u64) -> BareRun {
-    let mut random = Stream::new(seed, "hunt", 0);
-    let mut config = setting::config(&mut random, hunt);
-    config.raft.append_once = seed.is_multiple_of(2);
-    aim.restrict(&mut config);
-    let bias = Bias::new(&mut random);
-    let calm = bias::end_of_faults(&mut random);
-    let verbs = VerbSource::new(config.network);
-    let title = format!("Found by hunting, seed {seed}");
-    let ending = Ending::new(aim, seed);
-    let timeouts = ending.election_timeouts() + REST_ELECTION_TIMEOUTS;
-    let until = calm + config.raft.election_timeout.high() * timeouts;
-    let scenario = Scenario::empty(&title, config, seed, until);
-    let mut schedule = Schedule {
-        run: BareRun::new(Arc::new(scenario), seed),
-        aim,
-        random,
-        bias,
-        verbs,
-        plot: Plot::default(),
-        is_critical_moment: false,
-    };
-    schedule.trouble(calm);
-    if aim.up_to(&mut schedule.run, calm) {
-        ending.play(&mut schedule.run);
-    }
-    aim.finish(&mut schedule.run);
-    schedule.run
-}
-
-struct Schedule {
+pub(super) struct Schedule {
     run: BareRun,
     aim: Aim,
     random: Stream,
     bias: Bias,
     verbs: VerbSource,
     plot: Plot,
+    /// The faults end then.
+    calm: Time,
+    ending: Ending,
     /// `true` after a wait for an election, a transfer or a commit.
     is_critical_moment: bool,
 }
 
 impl Schedule {
+    pub(super) fn new(hunt: &Hunt, aim: Aim, seed: u64) -> Self {
+        let mut random = Stream::new(seed, "hunt", 0);
+        let mut config = setting::config(&mut random, hunt);
+        config.raft.append_once = seed.is_multiple_of(2);
+        aim.restrict(&mut config);
+        let bias = Bias::new(&mut random);
+        let calm = bias::end_of_faults(&mut random);
+        let verbs = VerbSource::new(config.network);
+
+        let title = format!("Found by hunting, seed {seed}");
+        let ending = Ending::new(aim, seed);
+        let timeouts = ending.election_timeouts() + REST_ELECTION_TIMEOUTS;
+        let until = calm + config.raft.election_timeout.high() * timeouts;
+        Self {
+            run: BareRun::of(Scenario::empty(&title, config, seed, until)),
+            aim,
+            random,
+            bias,
+            verbs,
+            plot: Plot::default(),
+            calm,
+            ending,
+            is_critical_moment: false,
+        }
+    }
+
+    /// Runs to the end, or to the first violation.
+    pub(super) fn play(mut self) -> BareRun {
+        self.trouble(self.calm);
+        if self.aim.up_to(&mut self.run, self.calm) {
+            self.ending.play(&mut self.run);
+        }
+        self.aim.finish(&mut self.run);
+        self.run
+    }
+
+    /// Like [`Self::play`], but keeps only what the run violates.
+    pub(super) fn find(mut self) -> Option<FoundViolation> {
+        self.run = self.run.without_digest();
+        let aim = self.aim;
+        let run = self.play();
+        FoundViolation::of(&run, aim.first_violation(&run)?)
+    }
+
     /// Takes steps until `calm`.
     fn trouble(&mut self, calm: Time) {
         let begin = pick_begin(&mut self.random);

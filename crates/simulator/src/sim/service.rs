@@ -1,7 +1,5 @@
 //! The way of a client's operation: from the client through the proxy to a node, and back.
 
-use std::hash::Hash;
-
 use flotilla_raft::{Input, NodeId, NodeSet, Refusal, RequestId, Span, Time};
 
 use super::client::{OperationFailure, Outcome};
@@ -45,7 +43,7 @@ impl World {
     ) -> (u64, bool) {
         // No happening contains the operation, but runs with different operations need different
         // digests.
-        operation.hash(&mut self.digest);
+        self.add_to_digest(&operation);
         let (number, is_free) = self
             .clients
             .add_operation(client, operation, direct, self.now);

@@ -71,7 +71,8 @@ pub struct World {
     pub(super) lost: Vec<Flight>,
     /// Legs that ended in the last event.
     pub(super) ended_legs: Vec<Leg>,
-    pub(super) digest: Digest,
+    /// `None` once the run has dropped it.
+    pub(super) digest: Option<Digest>,
     /// Reused by every event, to save allocations.
     pub(super) output: Output<SharedCommand>,
 }
@@ -108,15 +109,15 @@ impl World {
             happenings: Vec::new(),
             lost: Vec::new(),
             ended_legs: Vec::new(),
-            digest: Digest::default(),
+            digest: Some(Digest::default()),
             output: Output::default(),
             config: Arc::new(config),
         };
 
         // The starting state is no event, but runs with different starting states must have
         // different digests.
-        for start in &world.config.start {
-            start.hash(&mut world.digest);
+        for start in &world.config.clone().start {
+            world.add_to_digest(start);
         }
 
         for id in world.config.nodes.iter() {
@@ -196,10 +197,22 @@ impl World {
                 .sort_by_key(|happening| matches!(happening, Happening::Client(_)));
         }
 
-        self.digest.add(self.now.0);
-        for happening in &self.happenings {
-            happening.hash(&mut self.digest);
+        if let Some(digest) = &mut self.digest {
+            digest.add(self.now.0);
+            for happening in &self.happenings {
+                happening.hash(digest);
+            }
         }
+    }
+
+    pub(super) fn add_to_digest(&mut self, value: &impl Hash) {
+        if let Some(digest) = &mut self.digest {
+            value.hash(digest);
+        }
+    }
+
+    pub(crate) const fn drop_digest(&mut self) {
+        self.digest = None;
     }
 
     pub(super) fn emit(&mut self, happening: Happening) {
