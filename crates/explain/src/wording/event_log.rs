@@ -155,8 +155,8 @@ fn of_client(event: &ClientEvent, world: &World) -> Option<EventLineContent> {
     Some(EventLineContent::Worded(texts))
 }
 
-/// Returns the line for a happening of the world's last event; `None` for disk writes, and if another happening of the
-/// event says the same.
+/// Returns the line for one of [`World::happenings`]; `None` for disk writes, and if another happening of the event says
+/// the same.
 pub fn event_line(happening: &Happening, world: &World) -> Option<EventLine> {
     let facts = happening.facts();
     let importance = importance_in_context(happening, world).unwrap_or(facts.importance);
@@ -190,10 +190,11 @@ pub fn event_line(happening: &Happening, world: &World) -> Option<EventLine> {
 fn importance_in_context(happening: &Happening, world: &World) -> Option<Importance> {
     let happenings = world.happenings();
     match *happening {
-        // The expired session has its own line.
-        Happening::Applied { node, index, .. } => {
-            let refused = Happening::SessionExpired { node, index };
-            happenings.contains(&refused).then_some(Importance::Silent)
+        // The expired session has its own line, which comes next. A restart can apply a whole log in one event, so a
+        // search for that line would take quadratic time.
+        Happening::Applied { .. } => {
+            let next = happenings.get(happenings.element_offset(happening)? + 1)?;
+            matches!(next, Happening::SessionExpired { .. }).then_some(Importance::Silent)
         }
         Happening::LinkCut(..) | Happening::LinkHealed(..) => {
             let is_covered = happenings.iter().any(covers_many_links);

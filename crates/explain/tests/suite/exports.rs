@@ -40,6 +40,18 @@ fn crashed_server_is_not_said_to_reject_a_write() {
 }
 
 #[test]
+fn entry_of_an_expired_session_is_not_said_to_be_applied() {
+    let mut log = String::new();
+    watch(&mut Run::of(file("session_expires")), FOREVER, |world| {
+        log += &log_line(world, Lang::English);
+    });
+
+    assert!(log.contains("S1 applies entry 5"), "{log}");
+    assert!(log.contains("S1 skips entry 6, because its client's session has expired."));
+    assert!(!log.contains("S1 applies entry 6"));
+}
+
+#[test]
 fn chosen_timeout_names_its_server_and_its_length() {
     let text = "title = 'T'\nnodes = 3\nuntil = '101ms'\nstep = [{ at = '100ms', timer = { node = 'S2', lasts = '120ms' } }]";
     let event: Value =
