@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use flotilla_exam::{
-    Answers, Correction, Election, EntryId, FateGroup, Logs, LogsProblem, Reading, ReadingError,
-    ReadingNote, ReadingPremise, proof,
+    Answers, Election, EntryId, FateGroup, Logs, LogsProblem, Reading, ReadingError, ReadingNote,
+    ReadingPremise, proof,
 };
-use flotilla_raft::{LogIndex, NodeId};
+use flotilla_raft::NodeId;
 
 pub struct AnsweredLogs {
     pub logs: Logs,
@@ -49,8 +49,6 @@ pub struct Question {
     pub premise: Option<ReadingPremise>,
     /// What became of the parts of the text that are neither in the logs nor in the premise.
     pub notes: Vec<ReadingNote>,
-    /// The corrections that fit the logs, each with the text that it gives.
-    corrections: Vec<(Correction, String)>,
     /// The text before the last correction or choice, until the reader types again.
     pub uncorrected: Option<String>,
 }
@@ -63,7 +61,6 @@ impl Question {
             unreadable: None,
             premise: None,
             notes: Vec::new(),
-            corrections: Vec::new(),
             uncorrected: None,
         };
 
@@ -71,7 +68,6 @@ impl Question {
             Ok(reading) => {
                 question.notes = reading.other_notes().cloned().collect();
                 question.premise = reading.premise;
-                question.corrections = corrections(&reading.logs);
                 question.last = Some(AnsweredLogs::new(reading.logs));
             }
             Err(why) => {
@@ -89,40 +85,12 @@ impl Question {
         question
     }
 
-    /// The text after this correction, if it fits the logs.
-    pub fn corrected(&self, correction: Correction) -> Option<&str> {
-        let (_, text) = self
-            .corrections
-            .iter()
-            .find(|(offered, _)| *offered == correction)?;
-        Some(text)
-    }
-
     pub fn answered(&self) -> Option<Rc<AnsweredLogs>> {
         match self.unreadable {
             Some(_) => None,
             None => self.last.clone(),
         }
     }
-}
-
-fn corrections(logs: &Logs) -> Vec<(Correction, String)> {
-    let mut candidates = Vec::new();
-    for server in logs.servers().iter() {
-        candidates.push(Correction::ToggleDown(server));
-        candidates.push(Correction::LeaveOutRow(server));
-        candidates.push(Correction::TakeAsHeading(server));
-    }
-    let longest = logs.all().iter().map(Vec::len).max().unwrap_or_default();
-    for index in logs.first_index().0..=longest as u64 {
-        candidates.push(Correction::LeaveOutColumn(LogIndex(index)));
-    }
-    candidates.push(Correction::Swap);
-
-    candidates
-        .into_iter()
-        .filter_map(|correction| Some((correction, correction.apply(logs)?)))
-        .collect()
 }
 
 pub const fn is_blank(why: &ReadingError) -> bool {

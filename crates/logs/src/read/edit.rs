@@ -20,8 +20,25 @@ pub enum Correction {
 }
 
 impl Correction {
-    /// Returns `None` if the correction does not fit these logs.
+    /// `false` if the logs lack what the correction needs. Unlike [`Self::apply`], this reads no text, and so is quick.
+    pub fn fits(self, logs: &Logs) -> bool {
+        self.table(logs).is_some()
+    }
+
+    /// Returns `None` if the correction does not fit these logs, or if its result cannot be read.
     pub fn apply(self, logs: &Logs) -> Option<String> {
+        let mut table = self.table(logs)?;
+        let text = table.to_string();
+        if Logs::read(&text).is_ok() {
+            return Some(text);
+        }
+
+        // Brackets settle what the plain text leaves open.
+        table.change_rows(&|row| row.has_brackets = true);
+        Some(table.to_string()).filter(|text| Logs::read(text).is_ok())
+    }
+
+    fn table(self, logs: &Logs) -> Option<TypedTable> {
         let mut table = table_of(logs);
         let place = |id| logs.order.iter().position(|&other| other == id);
 
@@ -61,15 +78,7 @@ impl Correction {
             }
             Self::Swap => return None,
         }
-
-        let text = table.to_string();
-        if Logs::read(&text).is_ok() {
-            return Some(text);
-        }
-
-        // Brackets settle what the plain text leaves open.
-        table.change_rows(&|row| row.has_brackets = true);
-        Some(table.to_string()).filter(|text| Logs::read(text).is_ok())
+        (!table.rows.is_empty()).then_some(table)
     }
 }
 

@@ -7,14 +7,15 @@ fn letters(text: &str) -> String {
     letters.flat_map(char::to_lowercase).collect()
 }
 
+/// Most pieces of a log are numbers, which need no search.
 fn is_one_of(text: &str, words: &str) -> bool {
     let letters = letters(text);
-    words.split(' ').any(|word| word == letters)
+    !letters.is_empty() && words.split(' ').any(|word| word == letters)
 }
 
 fn has_one_of(text: &str, words: &str) -> bool {
     let letters = letters(text);
-    words.split(' ').any(|word| letters.contains(word))
+    !letters.is_empty() && words.split(' ').any(|word| letters.contains(word))
 }
 
 /// An empty log, or an empty cell of a table.

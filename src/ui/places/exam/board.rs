@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::exam::{AnsweredLogs, Question};
+use flotilla_app::exam::AnsweredLogs;
 use flotilla_app::session::view::RowTerms;
 use flotilla_exam::{Correction, EntryId, ExerciseSubject, Fate, MAX_ENTRIES, Request};
 use flotilla_raft::{LogIndex, NodeId, NodeSet};
@@ -33,7 +33,7 @@ const CAPTION_WIDTH_MIN: f64 = LETTER * 10.0;
 const PHONE_ENTRIES_MAX: u64 = 9;
 
 pub(super) struct Board<'a> {
-    pub(super) answered: &'a AnsweredLogs,
+    pub(super) answered: &'a Rc<AnsweredLogs>,
     pub(super) texts: ExamTexts,
     pub(super) shows_winners: bool,
     pub(super) shows_fates: bool,
@@ -49,8 +49,8 @@ pub(super) struct Board<'a> {
     pub(super) on_entry: Option<Callback<EntryId>>,
     /// The servers and entries that a student got wrong.
     pub(super) mistakes: &'a [ExerciseSubject],
-    /// The question whose reading the table can correct, and the callback for the new text.
-    pub(super) on_correct: Option<(&'a Question, Callback<String>)>,
+    /// Gets the text of a corrected reading. Without it, the table has no menus.
+    pub(super) on_correct: Option<Callback<String>>,
     /// The menus of the rows have no room for a word.
     pub(super) is_phone: bool,
     /// A sheet has many tables, each under its own heading.
@@ -69,7 +69,7 @@ pub(super) fn fate_sign(fate: Fate) -> Html {
 
 impl<'a> Board<'a> {
     /// Only the logs.
-    pub(super) const fn new(answered: &'a AnsweredLogs, texts: ExamTexts) -> Self {
+    pub(super) const fn new(answered: &'a Rc<AnsweredLogs>, texts: ExamTexts) -> Self {
         Self {
             answered,
             texts,
@@ -169,35 +169,43 @@ impl<'a> Board<'a> {
         self.shows_winners && has_room || self.request.is_some() || !logs.down().is_empty()
     }
 
-    /// An item of a menu, if the correction fits the logs.
-    fn correction(&self, correction: Correction, name: String) -> Option<Item> {
-        let (question, on_correct) = self.on_correct.as_ref()?;
-        let text = question.corrected(correction)?.to_owned();
-        Some(Item::new(name, on_correct.reform(move |()| text.clone())))
-    }
+    /// Each item costs a reading of its corrected text, so only an open menu has items.
+    fn menu(&self, id: String, name: String, corrections: Vec<(Correction, String)>) -> Html {
+        let answered = self.answered.clone();
+        let has_items = corrections
+            .iter()
+            .any(|(correction, _)| correction.fits(&answered.logs));
+        let Some(on_correct) = self.on_correct.clone().filter(|_| has_items) else {
+            return Html::default();
+        };
 
-    fn menu(&self, id: String, name: String, items: impl Iterator<Item = Option<Item>>) -> Html {
-        let items = Vec::from_iter(items.flatten());
+        let items = move || {
+            Vec::from_iter(corrections.iter().filter_map(|(correction, name)| {
+                let text = correction.apply(&answered.logs)?;
+                Some(Item::new(
+                    name.clone(),
+                    on_correct.reform(move |()| text.clone()),
+                ))
+            }))
+        };
         html! {
-            if !items.is_empty() {
-                <Dropdown {id} class="quiet" label={name.clone()} panel={menu_panel(name, move || items.clone())}>
-                    if self.is_phone { { icon(icon::MORE) } } else { { self.texts.edit() }{ icon(icon::DOWN) } }
-                </Dropdown>
-            }
+            <Dropdown {id} class="quiet" label={name.clone()} panel={menu_panel(name, items)}>
+                if self.is_phone { { icon(icon::MORE) } } else { { self.texts.edit() }{ icon(icon::DOWN) } }
+            </Dropdown>
         }
     }
 
     fn table_menu(&self, span: RangeInclusive<u64>) -> Html {
         let texts = self.texts;
-        let swap = self.correction(Correction::Swap, texts.swap().to_owned());
-        let columns = span.take(MAX_ENTRIES).map(|index| {
+        let mut corrections = vec![(Correction::Swap, texts.swap().to_owned())];
+        for index in span.take(MAX_ENTRIES) {
             let correction = Correction::LeaveOutColumn(LogIndex(index));
-            self.correction(correction, texts.leave_out_column(index))
-        });
+            corrections.push((correction, texts.leave_out_column(index)));
+        }
         self.menu(
             "edit-table".to_owned(),
             texts.edit_table().to_owned(),
-            [swap].into_iter().chain(columns),
+            corrections,
         )
     }
 
@@ -205,7 +213,7 @@ impl<'a> Board<'a> {
         let texts = self.texts;
         let name = self.answered.logs.name(id);
         let is_down = self.answered.logs.down().contains(id);
-        let items = [
+        let corrections = vec![
             (
                 Correction::ToggleDown(id),
                 if is_down {
@@ -217,10 +225,7 @@ impl<'a> Board<'a> {
             (Correction::LeaveOutRow(id), texts.leave_out_row(&name)),
             (Correction::TakeAsHeading(id), texts.take_as_heading(&name)),
         ];
-        let items = items
-            .into_iter()
-            .map(|(correction, name)| self.correction(correction, name));
-        self.menu(format!("edit-row-{id}"), texts.edit_row(&name), items)
+        self.menu(format!("edit-row-{id}"), texts.edit_row(&name), corrections)
     }
 
     fn mistake(&self, subject: ExerciseSubject) -> Html {
@@ -228,7 +233,7 @@ impl<'a> Board<'a> {
     }
 
     fn caption(&self, id: NodeId) -> String {
-        let AnsweredLogs { logs, answers, .. } = self.answered;
+        let AnsweredLogs { logs, answers, .. } = &**self.answered;
         let texts = self.texts;
         let election = self
             .candidate
@@ -286,7 +291,7 @@ impl<'a> Board<'a> {
     }
 
     fn entry(&self, id: NodeId, index: u64) -> Html {
-        let AnsweredLogs { logs, answers, .. } = self.answered;
+        let AnsweredLogs { logs, answers, .. } = &**self.answered;
         let texts = self.texts;
         let Some(&term) = logs.log(id).get(index as usize - 1) else {
             return Html::default();

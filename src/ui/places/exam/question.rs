@@ -68,7 +68,7 @@ impl ExamView<'_> {
             entries: &entries,
             on_server: is_current.then(|| self.on(ExamMsg::ChooseServer)),
             on_entry: is_current.then(|| self.on(ExamMsg::ChooseEntry)),
-            on_correct: is_current.then(|| (question, self.on(ExamMsg::Correct))),
+            on_correct: is_current.then(|| self.on(ExamMsg::Correct)),
             is_phone: self.is_phone,
             ..Board::new(last, self.texts)
         };

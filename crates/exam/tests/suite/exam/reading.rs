@@ -482,6 +482,32 @@ fn corrections_give_new_texts() {
     }
 }
 
+/// The page offers a menu for the table and for each row if one of its corrections fits.
+fn no_menu_is_empty(logs: &Logs) -> bool {
+    let longest = logs.all().iter().map(Vec::len).max().unwrap_or_default();
+    let columns = (logs.first_index().0..=longest as u64).map(LogIndex);
+    let mut menus = vec![Vec::from_iter(
+        columns
+            .map(Correction::LeaveOutColumn)
+            .chain([Correction::Swap]),
+    )];
+    for id in logs.servers().iter() {
+        menus.push(vec![
+            Correction::ToggleDown(id),
+            Correction::LeaveOutRow(id),
+            Correction::TakeAsHeading(id),
+        ]);
+    }
+
+    menus.iter().all(|menu| {
+        let is_offered = menu.iter().any(|correction| correction.fits(logs));
+        is_offered
+            == menu
+                .iter()
+                .any(|correction| correction.apply(logs).is_some())
+    })
+}
+
 #[test]
 fn reads_one_log() {
     assert_eq!(read_log("[1, 2]"), Ok(vec![Term(1), Term(2)]));
@@ -504,6 +530,7 @@ proptest! {
         match Logs::read(&text) {
             Ok(logs) => {
                 Answers::of(&logs);
+                prop_assert!(no_menu_is_empty(&logs));
                 prop_assert_eq!(Logs::read(&logs.to_string()), Ok(logs));
             }
             Err(error) => {
