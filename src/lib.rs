@@ -21,7 +21,7 @@
 //! # Run a scenario
 //!
 //! A [`scenario::Run`] simulates time, the network and the disks, and checks Raft's safety after every event. The same
-//! scenario and seed always give the same run.
+//! scenario and seed always give the same run. [`scenario::RunState`] has the methods that only read it.
 //!
 //! ```
 //! use std::sync::Arc;
@@ -302,7 +302,9 @@ pub mod raft {
 /// Scenario files, and their runs.
 pub mod scenario {
     pub use flotilla_explain::Run;
-    pub use flotilla_simulator::scenario::{Error, Failure, Scenario, Selector, Verb, parse};
+    pub use flotilla_simulator::scenario::{
+        Error, Failure, RunState, Scenario, Selector, Verb, parse,
+    };
 }
 
 /// Packs a run into a link, and opens it again.

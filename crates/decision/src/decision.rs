@@ -17,7 +17,7 @@ use crate::transition::{DecisionInput, Outgoing, Transition};
 pub struct Decision {
     pub server: NodeId,
     pub event: u64,
-    /// [`Run::ticks`] after the event.
+    /// The run's [`ticks`](flotilla_simulator::scenario::RunState::ticks) after the event.
     pub tick: u64,
     pub at: Time,
     /// Equal for the decisions between two stops of *Step*.

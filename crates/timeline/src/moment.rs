@@ -6,7 +6,7 @@ use flotilla_raft::Time;
 /// A tick, and a time from that tick up to the next.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Moment {
-    /// The number of ticks so far: [`Run::ticks`].
+    /// The number of ticks so far: [`ticks`](flotilla_simulator::scenario::RunState::ticks).
     pub tick: u64,
     pub at: Time,
 }

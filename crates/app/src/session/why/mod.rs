@@ -1,6 +1,6 @@
 //! *Why?*: the question that the user has asked, and the visits to its causes.
 //!
-//! 1. The user presses *Why?*. [`Asking`] replays the run to the headline's event, and calls [`Run::answer`] there.
+//! 1. The user presses *Why?*. [`Asking`] replays the run to the headline's event, and calls [`answer`](flotilla_explain::Explained::answer) there.
 //! 2. The answer has typed reasons, a rule of the paper, and causes. An earlier event is one cause with its own question.
 //! 3. If the answer blames a changed rule, [`answer_with_rules`] adds its wording and what it can do.
 //! 4. The page shows the reasons first. A server's check follows only if `Decision::answer_to` finds that it decided what
