@@ -53,8 +53,6 @@ pub enum EntryStatus {
         commit_index: LogIndex,
         /// The first commit of this entry, if it was seen.
         first: Option<Commit>,
-        /// `true` if the server has applied it.
-        applied: bool,
     },
     /// The entry is committed; `by` knows, and this server does not.
     CommittedElsewhere {
@@ -324,7 +322,6 @@ fn known_state(world: &World, witness: &Witness, server: &Server, index: LogInde
             term,
             commit_index: node.commit_index(),
             first,
-            applied: index <= node.last_applied(),
         };
     }
 

@@ -258,10 +258,12 @@ catalogue! {
         /// `votes` is a count such as "2 of 5 servers".
         IsPreCandidate(server: NodeId, term: Term, votes: Share):
             "{server} is asking whether the others would vote for it in term {term} (PreVote). It has a yes from {votes} and needs {needed} (dissertation §9.6).", needed = Needed(votes.0);
+        VotesUnseen(server: NodeId, term: Term):
+            "{server} is a candidate in term {term}. The trace does not show which votes it has counted (§5.2).";
+        PreVotesUnseen(server: NodeId, term: Term):
+            "{server} is asking whether the others would vote for it in term {term} (PreVote). The trace does not show which replies it has counted (dissertation §9.6).";
         /// "It" is the candidate.
         OwnVoteWaits: "It counts its own vote once its disk has finished writing that vote.";
-        CannotReply(servers: Several): "No reply can come from {servers}.";
-        NotReplied(servers: Several): "No reply has arrived from {servers}.";
         CandidateTimer(server: NodeId, time: InWords<Time>): "The election timer of {server} is set to run out at {time}.";
 
         NoLeader: "There is no leader.";
@@ -478,7 +480,6 @@ catalogue! {
             "This entry was committed, applied and then discarded. A snapshot covers the log up to entry {index} (§7).";
 
         IsCommitted(index: LogIndex): "This entry is committed: this server's commitIndex is {index} (§5.3).";
-        NotApplied: "This server has not applied it yet.";
         KnownTo(server: NodeId): "This entry is committed, and {server} knows that.";
         /// It does not know that the entry is committed.
         FollowerUnaware: "This server does not know yet. A follower learns of a commit from the leader (§5.3).";

@@ -60,6 +60,21 @@ fn claims_nothing_unseen_about_trace() {
 }
 
 #[test]
+fn recorded_candidate_gets_no_count_of_votes() {
+    let log = r#"
+        {"name": "State", "nid": 1, "role": "Candidate", "term": 1, "vote": 1}
+        {"name": "State", "nid": 2, "role": "Follower", "term": 1, "vote": 1}
+    "#;
+    let mut run = Run::of_trace(&trace::parse(log).unwrap());
+    run.run_to_end();
+
+    assert_eq!(
+        run.answer(Subject::Node(s(1))).say(Lang::English),
+        "S1 is a candidate in term 1. The trace does not show which votes it has counted (§5.2)."
+    );
+}
+
+#[test]
 fn recorded_run_has_no_marks_for_unknown_facts() {
     let state = |id: u8, role: &str, term: u8, terms: &str| {
         format!(

@@ -9,17 +9,16 @@ use crate::observed::{Observers, is_slow, is_slow_link};
 use crate::wording::{Awaited, InWords, LinkDirection, OnLinks, Reason, Several};
 
 impl Description<'_> {
-    /// Returns `false` for a recorded run, which does not show where its messages are.
-    pub(super) fn say_awaited(&mut self, asker: NodeId, servers: NodeSet, index: LogIndex) -> bool {
+    /// Says nothing about a recorded run, which does not show where its messages are.
+    pub(super) fn say_awaited(&mut self, asker: NodeId, servers: NodeSet, index: LogIndex) {
         let run = self.run;
         if self.simulated().is_none() {
-            return false;
+            return;
         }
         for (messages, place) in awaited(asker, servers, index, run) {
             self.say(sentence(messages, place));
             self.say_each(faults_behind(messages, place, run.world));
         }
-        true
     }
 }
 

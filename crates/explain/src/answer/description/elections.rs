@@ -17,10 +17,12 @@ use crate::wording::{InWords, Reason, Several, Share};
 impl Describe for Contender {
     fn describe(&self, to: &mut Description<'_>) {
         let server = self.node;
-        to.say(if self.pre_vote {
-            Reason::IsPreCandidate(server, self.term, Share(self.votes))
-        } else {
-            Reason::IsCandidate(server, self.term, Share(self.votes))
+        let is_recorded = to.simulated().is_none();
+        to.say(match (is_recorded, self.pre_vote) {
+            (false, false) => Reason::IsCandidate(server, self.term, Share(self.votes)),
+            (false, true) => Reason::IsPreCandidate(server, self.term, Share(self.votes)),
+            (true, false) => Reason::VotesUnseen(server, self.term),
+            (true, true) => Reason::PreVotesUnseen(server, self.term),
         });
         if self.own_vote_waits {
             to.say(Reason::OwnVoteWaits);
@@ -46,12 +48,8 @@ fn silent_voters(contender: &Contender, to: &mut Description<'_>) {
         silent = contender.unanswered;
     }
 
-    if to.say_awaited(contender.node, silent, LogIndex::ZERO) {
-        to.say_barriers(contender.node, silent);
-    } else {
-        to.say_of(contender.unanswered, Reason::NotReplied);
-        to.say_of(contender.unreachable, Reason::CannotReply);
-    }
+    to.say_awaited(contender.node, silent, LogIndex::ZERO);
+    to.say_barriers(contender.node, silent);
 }
 
 impl Describe for VoteForecast {

@@ -73,13 +73,9 @@ fn status(state: &EntryStatus, index: LogIndex, to: &mut Description<'_>) {
         EntryStatus::Committed {
             commit_index,
             first,
-            applied,
             ..
         } => {
             to.say(Reason::IsCommitted(commit_index));
-            if !applied {
-                to.say(Reason::NotApplied);
-            }
             first.describe(to);
         }
         EntryStatus::CommittedElsewhere {

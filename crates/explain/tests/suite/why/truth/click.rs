@@ -69,6 +69,8 @@ impl Referents {
             Leads(server, _)
             | IsCandidate(server, ..)
             | IsPreCandidate(server, ..)
+            | VotesUnseen(server, _)
+            | PreVotesUnseen(server, _)
             | TooFewCopies(server, _)
             | CountsOwnTerm(server, _)
             | FromEarlierTerm(_, _, server, _)

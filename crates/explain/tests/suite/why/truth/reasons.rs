@@ -333,6 +333,8 @@ claims_of!(Reason, REASONS, fn reason(at) {
     WriteWasLost(write, number) => [!at.run.monitor().is_safe() && at.is_operation(&write, |record| record.number == number) && is_ok(at, number)],
     Logged(sentence) => [at.happenings().any(|(_, happening)| *happening == sentence.0)],
 
+    VotesUnseen(server, term) => [at.candidates(term).contains(server), at.world.coverage().is_some()],
+    PreVotesUnseen(server, term) => [asks_first(at, server), at.term(server).next() == term, at.world.coverage().is_some()],
     IsCandidate(server, term, votes) => [at.candidates(term).contains(server), has_votes(at, server, votes)],
     IsPreCandidate(server, term, votes) => [asks_first(at, server), at.term(server).next() == term, has_votes(at, server, votes)],
     OwnVoteWaits => [
@@ -340,8 +342,6 @@ claims_of!(Reason, REASONS, fn reason(at) {
         // A candidate that stays in its term writes the same vote again.
         at.server(at.actor()).durable_hard_state() != at.server(at.actor()).hard_state() || at.has_change(RuleChange::ElectionInSameTerm),
     ],
-    CannotReply(servers) => [servers.0.intersection(at.reach(at.actor())).is_empty()],
-    NotReplied(servers) => [is_subset(servers.0, at.reach(at.actor())), servers.0.intersection(counted_votes(at, at.actor())).is_empty()],
     CandidateTimer(server, time) => [timer(at, server) == Some(time.0)],
     NoLeader | NoWinnerYet => [at.world.leader().is_none()],
     OnlyEarlierLeader(leader, term) => [at.leads(leader, term), at.those(|other| other.is_leader() && at.term(other.id()) > term).is_empty()],
@@ -488,7 +488,6 @@ claims_of!(Reason, REASONS, fn reason(at) {
     LogEndsBefore(last) => [at.this_server().log().last_index() == last, last < at.index()],
     InSnapshot(index) => [at.index() <= index, index <= at.last_committed(), at.this_server().snapshot_index() == index],
     IsCommitted(index) => [is_committed(at), at.index() <= index, at.this_server().commit_index() == index],
-    NotApplied => [at.this_server().last_applied() < at.index()],
     KnownTo(server) => [is_committed(at), knows(at, server), !knows(at, at.this_server().id())],
     FollowerUnaware => [at.this_server().is_up(), !at.this_server().is_leader()],
     Unaware => [!knows(at, at.this_server().id())],

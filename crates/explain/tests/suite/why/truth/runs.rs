@@ -100,14 +100,15 @@ const RARE_CLUSTERS: &[&str] = &[
      ]",
 ];
 
-/// A real server votes, stores two entries, deletes one, and commits the other, but does not apply it.
+/// A real server votes, stores two entries, deletes one, and commits the other. Then the second server asks for PreVotes.
 const RARE_LOG: &str = r#"
 {"name": "InitState", "nid": 1, "role": "Follower", "term": 0, "vote": -1, "commit": 0, "log": []}
 {"name": "InitState", "nid": 2, "role": "Follower", "term": 0, "vote": -1, "commit": 0, "log": []}
 {"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 0, "log": []}
 {"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 0, "log": [1, 1]}
 {"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 0, "log": [1]}
-{"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 1, "applied": 0, "log": [1]}
+{"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 1, "log": [1]}
+{"name": "State", "nid": 2, "role": "PreCandidate", "term": 0, "vote": -1, "commit": 0, "log": []}
 "#;
 
 /// The lab turns a `put` into a `request` and a `crash` into an `unplug`, except in homework. So homework has all four.
