@@ -30,6 +30,7 @@ use std::process::ExitCode;
 use anyhow::{Context, Result, ensure};
 use clap::{Parser, Subcommand};
 use cores::Cores;
+use page::PageProfile;
 use plan::Scope;
 use process::{command, output, run};
 use programs::Program;
@@ -88,7 +89,7 @@ enum Command {
 fn main() -> ExitCode {
     let outcome = match Cli::parse().command {
         Command::Serve { trunk } => serve(&trunk),
-        Command::Build => page::build(Cores::All),
+        Command::Build => page::build(PageProfile::Published, Cores::All),
         Command::Package => package(),
         Command::Notices { folder } => write_notices(&folder),
         Command::Translations => translations::update(),
@@ -134,7 +135,7 @@ fn update_course() -> Result<()> {
     ];
     run(command("cargo").args(tests).env("ADD_PINS", "1"))?;
 
-    page::build(Cores::All)?;
+    page::build(PageProfile::Published, Cores::All)?;
     tools::npm_packages()?;
 
     // The test of the stills prefers the headless shell, which measures a text a little wider.
@@ -161,6 +162,6 @@ fn write_notices(folder: &Path) -> Result<()> {
 
 /// The built site is an npm package.
 fn package() -> Result<()> {
-    page::build(Cores::All)?;
+    page::build(PageProfile::Published, Cores::All)?;
     run(command("npm").args(["pack", "./dist"]))
 }

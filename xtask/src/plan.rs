@@ -6,6 +6,7 @@ use std::path::Path;
 use anyhow::Result;
 
 use crate::packages::{self, System};
+use crate::page::PageProfile;
 use crate::programs::Program::{self, *};
 use crate::programs::{self, Installed};
 use crate::stages::Stage;
@@ -19,6 +20,13 @@ pub enum Scope {
 }
 
 impl Scope {
+    pub const fn page_profile(self) -> PageProfile {
+        match self {
+            Self::Everyday => PageProfile::Quick,
+            Self::All => PageProfile::Published,
+        }
+    }
+
     fn includes(self, check: &Check) -> bool {
         let is_common = |program| matches!(program, Node | Chromium);
         self == Self::All || check.needs.iter().copied().all(is_common)

@@ -31,7 +31,7 @@ pub enum Stage {
     Native,
     /// The unit tests of the page and the test of determinism, in Chromium. Only with `--all`.
     Wasm,
-    /// The site is built as it is published.
+    /// The site is built. With `--all`, it is the one to publish.
     Build,
     /// The built site, used as a person uses it, in Chromium. With `--all`, also in Firefox and WebKit.
     E2e,
@@ -90,7 +90,7 @@ const ROUNDS: &[Round] = &[
     },
     Round {
         native: &[(Stage::Lint, "lint, native", lint)],
-        page: &[(Stage::Lint, "lint, page", |_, cores| lint_page(cores))],
+        page: &[(Stage::Lint, "lint, page", lint_page)],
     },
     // The many test programs keep all cores busy while they compile.
     Round {
@@ -105,7 +105,9 @@ const ROUNDS: &[Round] = &[
         })],
         page: &[
             (Stage::Wasm, "wasm", wasm),
-            (Stage::Build, "build", |_, cores| page::build(cores)),
+            (Stage::Build, "build", |plan, cores| {
+                page::build(plan.scope.page_profile(), cores)
+            }),
             (Stage::E2e, "e2e", |plan, _| in_browsers(plan)),
         ],
     },
@@ -218,9 +220,10 @@ fn lint(plan: &Plan, cores: Cores) -> Result<()> {
 }
 
 /// Only the browser target includes the page.
-fn lint_page(cores: Cores) -> Result<()> {
-    clippy(page::cargo_for_checks("clippy", cores)?.args(["--lib", "--bins", "--tests"]))?;
-    rustdoc(page::cargo_for_checks("doc", cores)?.args(["--lib", "--document-private-items"]))
+fn lint_page(plan: &Plan, cores: Cores) -> Result<()> {
+    let cargo = |subcommand| page::cargo_for_checks(subcommand, plan.scope.page_profile(), cores);
+    clippy(cargo("clippy")?.args(["--lib", "--bins", "--tests"]))?;
+    rustdoc(cargo("doc")?.args(["--lib", "--document-private-items"]))
 }
 
 fn clippy(cargo: &mut Command) -> Result<()> {
@@ -296,12 +299,14 @@ fn wasm(plan: &Plan, cores: Cores) -> Result<()> {
     let capabilities_file = folder.path().join("webdriver.json");
     fs::write(&capabilities_file, capabilities.to_string())?;
 
-    run(page::cargo_for_checks("test", cores)?
-        .args(["--bin=flotilla", "--", "--include-ignored"])
-        .env("CHROMEDRIVER", plan.path(Program::ChromeDriver))
-        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities_file)
-        // In seconds, for all tests together. The default of 20 is short for a busy machine.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "1200"))
+    run(
+        page::cargo_for_checks("test", plan.scope.page_profile(), cores)?
+            .args(["--bin=flotilla", "--", "--include-ignored"])
+            .env("CHROMEDRIVER", plan.path(Program::ChromeDriver))
+            .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities_file)
+            // In seconds, for all tests together. The default of 20 is short for a busy machine.
+            .env("WASM_BINDGEN_TEST_TIMEOUT", "1200"),
+    )
 }
 
 /// The tests compare the page with the `flotilla` program, which `cargo test` has built.
@@ -363,6 +368,20 @@ mod tests {
 
         let reader = include_str!("../../crates/test-seeds/src/lib.rs");
         assert!(reader.contains(&format!("var_os(\"{ALL_TESTS}\")")));
+    }
+
+    #[test]
+    fn only_all_has_the_published_profile() -> Result<()> {
+        let changes_profile = |scope: Scope| -> Result<bool> {
+            let cargo = page::cargo_for_checks("clippy", scope.page_profile(), Cores::All)?;
+            Ok(cargo
+                .get_envs()
+                .any(|(name, _)| name == "CARGO_PROFILE_PAGE_LTO"))
+        };
+
+        assert!(changes_profile(Scope::Everyday)?);
+        assert!(!changes_profile(Scope::All)?);
+        Ok(())
     }
 
     #[test]
