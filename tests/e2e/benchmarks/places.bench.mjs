@@ -114,7 +114,6 @@ async function medianTime(site, prepare, size) {
     await act(round);
     times.push(await timeAtRest(devtools) - before);
   }
-  if (process.env.SHOT) await page.screenshot({ path: `${process.env.SHOT}-${size}.png` });
   await close();
   return times.sort((one, other) => one - other)[Math.floor(ROUNDS / 2)];
 }
