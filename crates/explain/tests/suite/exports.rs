@@ -40,7 +40,7 @@ fn crashed_server_is_not_said_to_reject_a_write() {
 }
 
 #[test]
-fn entry_of_an_expired_session_is_not_said_to_be_applied() {
+fn entry_of_an_expired_session_has_only_its_own_line() {
     let mut log = String::new();
     watch(&mut Run::of(file("session_expires")), FOREVER, |world| {
         log += &log_line(world, Lang::English);
@@ -48,7 +48,7 @@ fn entry_of_an_expired_session_is_not_said_to_be_applied() {
 
     assert!(log.contains("S1 applies entry 5"), "{log}");
     assert!(log.contains("S1 skips entry 6, because its client's session has expired."));
-    assert!(!log.contains("S1 applies entry 6"));
+    assert!(!log.contains("S1 applies entry 6") && !log.contains("entry 6, a retry"));
 }
 
 #[test]
