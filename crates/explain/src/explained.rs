@@ -1,4 +1,4 @@
-//! What the page and the command line ask a run.
+//! The methods with which the page and the command line read the explanations of a run.
 
 use flotilla_raft::Time;
 use flotilla_text::i18n::Lang;

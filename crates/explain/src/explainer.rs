@@ -21,14 +21,14 @@ pub struct Explainer {
     pub(crate) before_action: BeforeAction,
 }
 
-/// What the servers no longer show. The narration reads it while it changes itself.
+/// The past that the servers no longer show. It is one field, so that the narration can borrow it while it changes.
 #[derive(Clone, Debug)]
 pub(crate) struct RunPast {
     pub witness: Witness,
     pub chronicle: Chronicle,
 }
 
-/// What an action would make unknowable.
+/// Facts from just before an action, which the world no longer shows after it.
 pub struct ActionNotes {
     /// `None` if the action belongs to the last one.
     before: Option<BeforeAction>,

@@ -15,7 +15,8 @@ fn setting_acts_like_the_wrong_rule_but_is_live() {
     let mut basic = Scenario::clone(&wrong);
     basic.config.raft.policy = Policy::CORRECT;
     basic.config.raft.no_op = false;
-    let (wrong, basic) = (ended(BareRun::of(wrong)), ended(BareRun::of(basic)));
+    let wrong = ended(BareRun::of(wrong));
+    let basic = ended(BareRun::of(basic));
     assert_eq!(basic.world().digest(), wrong.world().digest());
     assert!(!wrong.monitor().is_safe());
     assert_eq!(basic.monitor().violations(), []);

@@ -3,7 +3,6 @@
 use super::RunState;
 use crate::sim::Action;
 
-/// Who made an event happen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Initiator {
     /// By its index in the script. A user's action is a step, too.
@@ -18,7 +17,7 @@ pub enum Initiator {
 
 /// Remembers what it needs about a run. It gets only shared references, so it cannot change what the cluster does.
 pub trait Observer: Clone {
-    /// What the observer notes before an action. The run drops it if the action is impossible, or is no event.
+    /// The observer's notes from just before an action. The run drops them if the action is impossible, or is no event.
     type BeforeAction;
 
     fn at_start(run: &RunState) -> Self;
