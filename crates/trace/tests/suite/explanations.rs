@@ -75,6 +75,27 @@ fn recorded_candidate_gets_no_count_of_votes() {
 }
 
 #[test]
+fn recorded_commit_names_no_counted_copies() {
+    let log = r#"
+        {"name": "State", "nid": 1, "role": "Leader", "term": 1, "vote": 1, "commit": 0, "log": [1]}
+        {"name": "State", "nid": 2, "role": "Follower", "term": 1, "vote": 1, "commit": 0, "log": [1]}
+        {"name": "State", "nid": 1, "role": "Leader", "term": 1, "vote": 1, "commit": 1, "log": [1]}
+    "#;
+    let mut run = Run::of_trace(&trace::parse(log).unwrap());
+    run.run_to_end();
+
+    let entry = Subject::Entry {
+        node: s(1),
+        index: LogIndex(1),
+    };
+    let said = run.answer(entry).say(Lang::English);
+    assert!(
+        said.ends_with("over the entry at 0.000 s (§5.4.2)."),
+        "{said}"
+    );
+}
+
+#[test]
 fn recorded_run_has_no_marks_for_unknown_facts() {
     let state = |id: u8, role: &str, term: u8, terms: &str| {
         format!(

@@ -399,7 +399,9 @@ impl Commit {
 
 impl Describe for Commit {
     fn describe(&self, to: &mut Description<'_>) {
-        to.say(self.reason());
+        // A trace shows the copies, but not which of them the leader has counted.
+        let on = self.on.filter(|_| to.simulated().is_some());
+        to.say(Self { on, ..*self }.reason());
     }
 }
 
