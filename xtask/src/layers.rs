@@ -41,7 +41,7 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "src/ui/workbench",
-        "context tooltip pictures recorded safety settings seeds editor exports stage playback actions headline phone why clients logs story deck details twins",
+        "context tooltip pictures recorded safety settings seeds editor exports stage playback actions headline invitation phone why clients logs story deck details twins",
     ),
     ("src/ui/places", "learn exam your_raft teach rules what_if"),
     (

@@ -21,7 +21,7 @@ use crate::ui::widgets::popover::{Dropdown, close_around};
 use crate::ui::workbench::actions::{WRITE, undo_button};
 use crate::ui::workbench::context::{DETAILS, SETTINGS_BUTTON};
 use crate::ui::workbench::settings::SettingsTexts;
-use crate::ui::workbench::{Workbench, deck, details, recorded, safety};
+use crate::ui::workbench::{Workbench, deck, details, headline, recorded, safety};
 
 /// These places have their links in the header. The others are under *Tools*.
 const MAIN_PLACES: [Place; 3] = [Place::Lab, Place::Learn, Place::Teach];
@@ -141,7 +141,12 @@ fn tools(bench: &Workbench) -> Html {
         let time = &bench.time;
         let may_undo = bench.tools.has_own_run() || bench.is_experiment || bench.is_task();
         let has_acted = time.undo.is_some() || time.redo.is_some();
-        return html! { if may_undo && has_acted { { undo_button(time.undo.as_ref(), &bench.on_act, bench.lang) } } };
+        return html! {
+            <>
+                if may_undo && has_acted { { undo_button(time.undo.as_ref(), &bench.on_act, bench.lang) } }
+                { headline::tour_button(bench) }
+            </>
+        };
     }
 
     let panel = &arrangement.details;

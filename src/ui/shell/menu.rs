@@ -140,7 +140,7 @@ fn of_start(bench: &Workbench) -> Vec<Item> {
         items.push(item(bench, name, || Msg::StartAgain));
     }
     items.push(item(bench, texts.help(), || Msg::Sheet(Some(Sheet::Help))));
-    if headline::invites(bench) && bench.has_few_actions() {
+    if headline::invites(bench) {
         items.push(item(bench, HIDE_INVITATION.get(bench.lang), || {
             Msg::Learn(LearnMsg::DismissInvitation)
         }));

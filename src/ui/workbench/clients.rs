@@ -22,6 +22,9 @@ pub(crate) fn requests(context: &RunContext) -> Html {
             <Requests requests={ByAddress::new(requests)}
                 leader={context.menus().leader()} may_retry={may(Verb::Retry(1))}
                 auto_retry={(may(Verb::AutoRetry(true)) && !context.has_settings()).then_some(context.run.has_auto_retry)} on_select={&context.on_select} />
+        } else if context.session.has_lab_clients() {
+            // The list has its room from the start, so that the first request moves no row of the logs.
+            <div class="requests is-list of-clients is-reserved" />
         }
     }
 }

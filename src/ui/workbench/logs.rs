@@ -5,10 +5,11 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::screen::{Screen, Sheet};
+use flotilla_app::session::view::{Evidence, TablePlay, repeated_logs};
 use flotilla_app::storage::Preference;
+use flotilla_decision::DecisionMark;
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::Panel;
-use itertools::Itertools;
 use yew::prelude::*;
 
 use super::context::{MainView, RunContext};
@@ -21,12 +22,12 @@ use crate::ui::views::logs::{
 use crate::ui::views::state::StateTable;
 use crate::ui::widgets::dialog::Dialog;
 
+/// Half a phone has room for so many rows beside the rows of a message.
+const EVIDENCE_ROWS: usize = 4;
+
 #[derive(Clone)]
 pub(crate) struct LogsPart {
     context: Rc<RunContext>,
-    /// The tab that the user has chosen beside the logs, in this place. The inner `None` shows the logs alone.
-    beside: Option<Option<BesideTab>>,
-    on_beside: Callback<Option<BesideTab>>,
     /// `true` while a dialog shows all keys and values.
     shows_stores: UseStateHandle<bool>,
     on_stores: Callback<MouseEvent>,
@@ -37,30 +38,10 @@ pub(crate) struct LogsPart {
 #[hook]
 pub(super) fn use_logs(context: &Rc<RunContext>) -> LogsPart {
     let app = &context.app;
-    let beside = use_state_eq(|| None);
     let shows_stores = use_state_eq(|| false);
-
-    // Each run of a lecture names its own view.
-    use_effect_with(
-        (context.screen.place(), context.session.place_in_lecture()),
-        {
-            let beside = beside.setter();
-            move |_| beside.set(None)
-        },
-    );
-    let on_beside = use_callback((app.clone(), beside.setter()), |tab, (app, beside)| {
-        let shows_variables = tab == Some(BesideTab::Variables);
-        app.send(Msg::Prefer(
-            Preference::Indices,
-            shows_variables.to_string(),
-        ));
-        beside.set(Some(tab));
-    });
 
     LogsPart {
         context: context.clone(),
-        beside: *beside,
-        on_beside,
         on_stores: use_callback(shows_stores.setter(), |_, shows| shows.set(true)),
         shows_stores,
         on_mark: use_callback(app.clone(), |_, app| app.send(Msg::AskAboutDecision)),
@@ -86,13 +67,16 @@ impl LogsPart {
         let run = &context.run;
         if let Some(knowledge) = context.viewer.and(context.session.knowledge()) {
             let table = TableRun {
-                plays_load: run.under_load && run.playing,
+                is_under_load: run.under_load,
+                play: TablePlay {
+                    is_playing: run.under_load && run.playing,
+                    ..TablePlay::default()
+                },
                 ..TableRun::default()
             };
             return known_logs(knowledge, table, &context.on_see, context.lang);
         }
 
-        // A repair ends the automatic *Timers*, so its mark comes before the tabs.
         let decision = context.session.decision_mark();
         let cut = context.arrangement.cut.as_ref();
         let groups = cut.map_or_else(|| context.view.components.clone(), |cut| cut.sets().into());
@@ -110,6 +94,10 @@ impl LogsPart {
 
         let keeps_rows = context.arrangement.window.is_phone
             && (beside.is_some() || context.screen == Screen::WhatIf);
+        // Above an answer, a phone has room for the logs alone.
+        let evidence = context.evidence();
+        let beside = beside.filter(|_| evidence.is_none());
+        let folded = folded_rows(context, evidence, decision.as_ref()).filter(|_| keeps_rows);
 
         let has_timers = beside.as_ref().is_some_and(|beside| {
             beside.is_chosen && matches!(beside.content, Some(BesideContent::Timers(_)))
@@ -124,7 +112,7 @@ impl LogsPart {
         };
         html! {
             <Logs logs={ByAddress::new(&context.view.logs)} committed={context.view.committed} {declared} commit_note={context.view.commit_note.clone()}
-                {groups} {beside} {keeps_rows}
+                {groups} {beside} {keeps_rows} folded={folded.unwrap_or_default()} is_untouched={has_key && context.view.is_untouched}
                 {decision} repair={context.repair()} has_decisions={!run.is_trace} has_key={has_key && allows_key(context)} {legend} remedy={follow_up}
                 on_why={self.on_mark()} featured={&context.view.featured} previews_cut={cut.is_some()} outsiders={outsiders(context)} {variables}
                 labels={labels(context)} is_short={context.is_card()} hidden={context.session.hidden()} spotlight={context.session.spotlight()}
@@ -150,14 +138,12 @@ impl LogsPart {
             return None;
         }
 
-        let chosen = self.chosen_tab();
-        let usual = if context.is_lab() && context.session.is_race_on() {
-            BesideTab::Timers
-        } else {
-            BesideTab::Store
-        };
+        let chosen = context
+            .arrangement
+            .beside
+            .unwrap_or_else(|| preset_tab(context));
         let content = chosen
-            .or((!is_presented).then_some(usual))
+            .or((!is_presented).then_some(BesideTab::Store))
             .map(|tab| match tab {
                 BesideTab::Store => {
                     BesideContent::Store(Stores::of(&context.view, self.on_stores.clone()))
@@ -176,25 +162,10 @@ impl LogsPart {
             });
         Some(Beside {
             content,
-            is_chosen: chosen.is_some() || usual == BesideTab::Timers && self.follows_race(),
+            is_chosen: chosen.is_some(),
             is_optional: is_presented,
-            on_choose: self.on_beside.clone(),
+            on_choose: context.arrangement.on_beside.clone(),
         })
-    }
-
-    fn chosen_tab(&self) -> Option<BesideTab> {
-        self.beside.unwrap_or_else(|| preset_tab(&self.context))
-    }
-
-    /// `true` if the timers of a race take the place of the logs. The user's own choice of a tab goes first.
-    fn follows_race(&self) -> bool {
-        let context = &self.context;
-        let running = context.view.logs.iter().filter(|log| !log.down);
-        let mut ends = running.map(|view| (view.log.last_index(), view.log.last_term()));
-        context.has_phone_frame()
-            && self.beside.is_none()
-            && ends.all_equal()
-            && !context.session.tells_of_logs()
     }
 
     pub(crate) fn all_stores(&self) -> Html {
@@ -218,6 +189,23 @@ pub(super) fn legend_button(context: &RunContext) -> Html {
             { context.texts().legend() }
         </button>
     }
+}
+
+/// The servers whose rows give their room to an answer. The line that names them takes the room of one row.
+fn folded_rows(
+    context: &RunContext,
+    evidence: Option<Evidence>,
+    decision: Option<&DecisionMark>,
+) -> Option<NodeSet> {
+    let Evidence::Logs(mut involved) = evidence? else {
+        return None;
+    };
+    let spots = decision.iter().flat_map(|mark| &mark.spots);
+    involved.extend(spots.map(|spot| spot.server));
+    involved.extend(decision.map(|mark| mark.server));
+
+    let folded = repeated_logs(&context.view.logs, involved, EVIDENCE_ROWS);
+    (folded.len() > 1).then_some(folded)
 }
 
 /// The tab that a presentation asks for, or that the browser remembers.

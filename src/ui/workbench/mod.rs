@@ -12,6 +12,7 @@ pub(crate) mod details;
 pub(crate) mod editor;
 mod exports;
 pub(crate) mod headline;
+mod invitation;
 pub(crate) mod logs;
 mod phone;
 pub(crate) mod pictures;
@@ -33,7 +34,8 @@ use actions::{ActionsPart, use_actions};
 use context::{MainView, RunContext, use_run_context};
 use deck::{DeckPart, use_deck};
 use details::DetailsPart;
-use flotilla_app::details::{STORY, WHY};
+use flotilla_app::details::STORY;
+use flotilla_app::session::view::Evidence;
 use logs::{LogsPart, use_logs};
 use pictures::camera::PictureSettings;
 use playback::{PlaybackPart, use_playback};
@@ -118,26 +120,32 @@ impl Workbench {
             context.has_phone_frame().then_some("of-phone"),
             has_details.then_some("has-details"),
             self.shares_deck().then_some("shares-deck"),
-            context.has_tall_sheet().then_some("has-tall-sheet")
+            context.has_tall_sheet().then_some("has-tall-sheet"),
+            context.evidence().map(|evidence| match evidence {
+                Evidence::Ring => "has-half-sheet shows-ring",
+                Evidence::Logs(_) => "has-half-sheet shows-logs",
+            }),
+            (context.session.lets_user_decide() == Some(true)).then_some("lets-user-decide")
         );
+        let views = html! {
+            <>
+                { self.deck.main_view() }
+                if is_ready { { self.deck.side() } } else { <div class="side" /> }
+                { invitation::on_phone(context) }
+            </>
+        };
 
         html! {
             <main key={context.screen.place() as usize} {class} aria-busy={(!is_ready).then_some("true")} style={context.style()}>
                 <div class="words row">
                     { headline::line(context) }
                     { why::button_of_headline(context) }
-                    if context.viewer.is_none() {
-                        { headline::follow_up_of_headline(context) }
-                        { headline::tour_invitation(context) }
-                    }
+                    if context.viewer.is_none() { { headline::follow_up_of_headline(context) } }
+                    if !context.has_phone_frame() { { headline::tour_button(context) } }
                 </div>
                 if context.has_phone_frame() { { phone::marks_row(context) } }
                 if let Some(verdict) = recorded::verdict(context) { { verdict.brief() } } else { { safety::warnings(context) } }
-                <div class="deck">
-                    { self.deck.main_view() }
-                    if is_ready { { self.deck.side() } } else { <div class="side" /> }
-                    if context.viewer.is_none() { { phone::hint(context) } }
-                </div>
+                { deck::deck(context, views) }
                 if has_details && is_ready { { self.details.panel(tool) } }
                 { self.actions.members_dialog() }
                 if let Some(run) = context.run.recorded.clone() {
@@ -150,14 +158,14 @@ impl Workbench {
         }
     }
 
-    /// `true` if the panel lies within the deck of an upright window. The other tabs need more height.
+    /// `true` if the story lies over the ring of an upright window.
     fn shares_deck(&self) -> bool {
         let context = &self.context;
         let tab = context.arrangement.details.tab.as_deref();
         // The user chooses the groups of a partition in the ring.
         context.arrangement.cut.is_none()
             && !context.has_tall_sheet()
-            && matches!(tab, Some(WHY | STORY))
+            && tab == Some(STORY)
             && context.arrangement.main_view == MainView::Cluster
     }
 }

@@ -1,25 +1,13 @@
 //! The parts that only the workbench of a phone has. They need less height than the stage's foot and the banner of a larger window.
 
-use flotilla_text::i18n::catalogue;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::context::{MainView, RunContext};
-use super::{headline, playback, settings};
-use crate::ui::widgets::button::button;
+use super::context::RunContext;
+use super::{playback, settings};
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::is_touch_screen;
 use crate::ui::widgets::text::Decimal;
-
-catalogue! {
-    HintTexts {
-        /// Shares one line of a phone with the link to the tour. Keep both short.
-        tap: "Tap a server to crash it.";
-        click: "Click a server to crash it.";
-        tour: "Raft in five minutes";
-    }
-}
 
 /// The marks of what is in effect. The style sheet moves the remark out of this row.
 pub(super) fn marks_row(context: &RunContext) -> Html {
@@ -57,24 +45,4 @@ pub(super) fn show_current_row() -> Option<()> {
     let selector = ".of-phone .story-rows > [aria-current]";
     dom::scroll_into_sight(&dom::document()?.query_selector(selector).ok()??);
     Some(())
-}
-
-/// A finger cannot hover, so one line says what a tap does, also on a tablet. A phone lends it the second line of the requests.
-pub(super) fn hint(context: &RunContext) -> Html {
-    let has_cut = context.arrangement.cut.is_some() || !context.view.cuts.is_empty();
-    let needs_hint = context.is_lab() && (context.has_phone_frame() || is_touch_screen());
-    let shows_ring = context.arrangement.main_view == MainView::Cluster;
-    let is_line_taken = context.has_phone_frame()
-        && context.view.requests.len().max(context.view.clients.len()) > 1;
-    if !needs_hint || !shows_ring || has_cut || is_line_taken || !context.has_few_actions() {
-        return Html::default();
-    }
-
-    let texts = HintTexts::new(context.lang);
-    html! {
-        <p class="phone-hint">
-            <span>{ if is_touch_screen() { texts.tap() } else { texts.click() } }</span>
-            if context.has_phone_frame() && headline::invites(context) { { button("link", texts.tour(), headline::on_tour(context)) } }
-        </p>
-    }
 }

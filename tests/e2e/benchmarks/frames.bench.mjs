@@ -1,8 +1,8 @@
 // What a frame costs the page's main thread, in Chromium without a GPU, by trace. No test:
-// `node benchmarks/frames.bench.mjs [SECONDS]` tells.
+// `node benchmarks/frames.bench.mjs [SECONDS]` tells. `WINDOW=1366x650` sets the size of the window.
 
-import { start } from "../support/site.mjs";
-import { openTab, stand, words } from "../support/user.mjs";
+import { start, windowOr } from "../support/site.mjs";
+import { openTab, stand, tab, words } from "../support/user.mjs";
 
 const SECONDS = Number(process.argv[2] ?? 10);
 
@@ -19,7 +19,7 @@ const SCRIPT = new Set([
 ]);
 const TASK = new Set(["RunTask", "ThreadControllerImpl::RunTask"]);
 
-/** The tab Timers shows for about six seconds. */
+/** The election takes about six seconds. */
 const ELECTION = 'title = "T"\nuntil = "60s"\nstep = [{ at = "1s", crash = "leader" }]';
 
 /** Nine nodes, each log of 10,000 entries, some 300 messages on their way at any moment. */
@@ -115,16 +115,17 @@ async function measure(browser, page, what) {
 const site = await start();
 try {
   console.log(`${"ms of the main thread a frame".padEnd(36)} frames   script: p50, p95, p99    whole: p50, p95, p99`);
-  const idle = await site.open({ viewport: { width: 1440, height: 900 } });
+  const idle = await site.open({ viewport: windowOr({ width: 1440, height: 900 }) });
   await idle.page.getByRole("region", { name: "Cluster" }).waitFor();
   const browser = idle.page.context().browser();
   await measure(browser, idle.page, "5 nodes, idle");
   await stand(idle.page, 1_020_000, ELECTION);
+  await tab(idle.page, words.timers).click();
   await idle.page.evaluate(() => window.flotilla.play());
   await measure(browser, idle.page, "5 nodes, an election");
   await idle.close();
 
-  const { page } = await site.open({ viewport: { width: 1920, height: 1200 } });
+  const { page } = await site.open({ viewport: windowOr({ width: 1920, height: 1200 }) });
   await page.getByRole("region", { name: "Cluster" }).waitFor();
   await page.evaluate(fill, [CROWD, ENTRIES]);
   // With the caption of what is selected, too.

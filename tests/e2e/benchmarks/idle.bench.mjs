@@ -1,12 +1,13 @@
 // The processor time that an idle lab takes in all processes of a Chromium without a GPU. No test:
 // `node benchmarks/idle.bench.mjs [SECONDS] [ROUNDS] [SITE…]` measures the sites in turns. A site is a directory like dist/.
+// `WINDOW=1366x650` sets the size of the window.
 
-import { DIST } from "../support/site.mjs";
+import { DIST, windowOr } from "../support/site.mjs";
 import { loaded, newLeader } from "../support/user.mjs";
 
 const [seconds = 60, rounds = 3, ...given] = process.argv.slice(2);
 const directories = given.length > 0 ? given : [DIST];
-const VIEWPORT = { width: 1440, height: 900 };
+const VIEWPORT = windowOr({ width: 1440, height: 900 });
 /** The first election and its entry are over by then, in simulated µs. */
 const SETTLED = 1_000_000;
 

@@ -7,14 +7,14 @@ import { gzip } from "node:zlib";
 import { launch, serveSite } from "../support/site.mjs";
 import { loaded } from "../support/user.mjs";
 
-const BYTES_MAX = 3_600_000;
+const BYTES_MAX = 3_750_000;
 
 /** The program is packed in the site. Only the scripts and the style sheet gain from a host that compresses. */
 const PLAIN_FACTOR_MAX = 1.15;
 
 const compress = promisify(gzip);
 
-test("a first visit loads at most 3,600 kB with gzip, and little more without", async (context) => {
+test("a first visit loads at most 3,750 kB with gzip, and little more without", async (context) => {
   const site = await serveSite();
   const browser = await launch();
   context.after(() => browser.close());

@@ -75,6 +75,12 @@ export async function serveSite({ encoding = undefined, host = "127.0.0.1", vary
   return { url, files: bodies, requests, hang, close };
 }
 
+/** For benchmarks: the viewport that the variable WINDOW names, such as `1366x650`, or else the usual one. */
+export function windowOr(usual) {
+  const [width, height] = process.env.WINDOW?.split("x").map(Number) ?? [];
+  return width ? { width, height } : usual;
+}
+
 export function launch(flags = []) {
   const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
   return chromium.launch({ executablePath, args: [...CHROMIUM_FLAGS, ...flags] });

@@ -155,7 +155,7 @@ export const words = {
   skip: "Skip to the answer",
   startAgain: "Start again",
   showMe: "Show me",
-  tour: "See it in five minutes",
+  tour: "New to Raft? Take the tour",
   back: "Previous",
   dismiss: "Hide the invitation to the tour",
   yourName: "Your name",

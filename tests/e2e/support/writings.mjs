@@ -20,7 +20,8 @@ export function writings(page, position = 0) {
       const [left, top] = inWindow(x - ink.actualBoundingBoxLeft, y - ink.actualBoundingBoxAscent);
       const [right, bottom] = inWindow(x + ink.actualBoundingBoxRight, y + ink.actualBoundingBoxDescent);
       const size = Number(context.font.match(/([\d.]+)px/)[1]);
-      written.push({ text, size, left, top, right, bottom, isCut: left < stage.left || right > stage.right });
+      const isCut = left < stage.left || right > stage.right || top < stage.top || bottom > stage.bottom;
+      written.push({ text, size, left, top, right, bottom, isCut });
     };
     window.flotilla.pause();
     await new Promise((then) => requestAnimationFrame(() => requestAnimationFrame(then)));
@@ -37,7 +38,15 @@ function isOnDisc({ left, top, right, bottom }, { x, y, width }) {
   return Math.hypot(Math.max(left - across, across - right, 0), Math.max(top - down, down - bottom, 0)) < width / 2 - 2;
 }
 
-/** Lists the texts of the stage that lie on another text, or on a server that they do not name. */
+/** A disc holds its name, and under it one line. The test's languages call that line so. */
+const IN_DISC = /^(server|servidor|(term|mandato|t|m) \d+)$/;
+
+function isWithinDisc({ left, top, right, bottom }, { x, y, width }) {
+  const [across, down] = [x + width / 2, y + width / 2];
+  return Math.hypot(Math.max(across - left, right - across), Math.max(down - top, bottom - down)) <= width / 2;
+}
+
+/** Lists the texts of the stage that lie on another text, or on a server to which they do not belong. */
 export async function coveredWords(page, position = 0) {
   const written = await writings(page, position);
   if (written.length === 0) return ["the stage writes nothing"];
@@ -46,7 +55,8 @@ export async function coveredWords(page, position = 0) {
 
   return written.flatMap((one, index) => {
     const texts = written.slice(0, index).filter((other) => meet(one, other)).map(({ text }) => text);
-    const servers = discs.filter((disc) => disc.name !== one.text && isOnDisc(one, disc)).map(({ name }) => name);
+    const belongsTo = (disc) => disc.name === one.text || (IN_DISC.test(one.text) && isWithinDisc(one, disc));
+    const servers = discs.filter((disc) => !belongsTo(disc) && isOnDisc(one, disc)).map(({ name }) => name);
     return [...texts, ...servers].map((covered) => `${one.text} on ${covered}`);
   });
 }

@@ -170,6 +170,7 @@ async function timers(page) {
   await stand(page, 1_000_000);
   await button(page, words.crashLeader).click();
   await stand(page, 1_040_000);
+  await tab(page, words.timers).click();
   for (const handle of await page.locator(".timer-handle").all()) {
     await handle.click();
     await page.locator(".timer-strip").waitFor();

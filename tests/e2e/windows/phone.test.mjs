@@ -87,10 +87,10 @@ walk("a phone reads the clients, the answer, the settings and a server's actions
   await isSeen(button(page, "Lose the next reply"));
   await page.goBack();
 
-  // The sheet is tall for an answer, and low for the moment of a cause.
+  // The logs stay above the answer, also at the moment of a cause.
   await button(page.locator(".words"), "Why?").tap();
   await reads(region(page, "Why is x=2 gone?"), /You healed the network[^]*Raft's rule/);
-  await needsNoScrolling(page.locator(".why-tab"));
+  for (const part of [page.locator("#answer-reasons"), page.locator(".log-name").last()]) await isSeen(part);
 
   // Each sheet has its own entry in the history, so Back adds none.
   const entry = () => page.evaluate(() => window.navigation.currentEntry.index);
@@ -102,9 +102,9 @@ walk("a phone reads the clients, the answer, the settings and a server's actions
   assert.equal(await entry(), belowMenu);
 
   await button(page, /^You partitioned/).tap();
-  await isSeen(page.locator(".log-name").last());
+  await isSeen(page.locator(".log-name").last().or(node(page, "S5")).filter({ visible: true }));
   await button(page, /^Back to/).tap();
-  await needsNoScrolling(page.locator(".why-tab"));
+  await isSeen(page.locator("#answer-reasons"));
   await page.getByRole("checkbox", { name: "Let me decide" }).check();
   await isSeen(page.locator(".hop"));
   await page.getByRole("checkbox", { name: "Let me decide" }).uncheck();
@@ -150,7 +150,7 @@ walk("the line under a phone's logs has one voice, and its header names only a v
   await stand(page, 1_000_000);
   await page.locator("#write").tap();
   await stand(page, 1_500_000);
-  await reads(line, /knows it is committed/);
+  await reads(line, /committed\s+not yet, as far as this server knows/);
 
   // This headline needs both lines, so its button stands under the logs.
   await node(page, "S3").tap();

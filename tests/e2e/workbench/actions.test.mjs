@@ -225,7 +225,7 @@ walk("a wrong rule is compared with the correct one", async (page) => {
 });
 
 walk("a tablet says that a tap crashes a server, and a finger opens a server's menu", async (page) => {
-  await reads(page.locator(".phone-hint"), /Tap a server to crash it/);
+  await reads(page.locator(".invitation"), /Tap a server to crash it/);
   await button(page, "Actions for S2").tap();
   await pick(page, "Pause");
   await becomes(page, "S2", "paused");

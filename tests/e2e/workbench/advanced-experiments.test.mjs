@@ -157,6 +157,7 @@ walk("a mark ends what is in effect, and the toolbar keeps to one row", async (p
     await isSeen(button(page, /^Undo/));
   }
 
+  await button(page, "Close the side panel").click();
   await button(page, "End: S4: slow disk").click();
   await button(page, words.stopLoad).click();
   await goes(page.getByRole("group", { name: "In effect" }));

@@ -53,9 +53,10 @@ walk("three writes wait for a majority, and are saved in order", async (page) =>
   await chips(page, "x=1 ✓ saved", "x=2 ✓ saved", "x=3 ✓ saved");
   // The stores of S2 and S4 were empty, and so have lost nothing.
   await stores(page, "x: 3", "", "x: 3", "", "x: 3");
-  await shows(page.locator(".remark.kept"), Array(2).fill("on disk this log, term 1, vote for S3"));
+  await shows(page.locator(".remark.kept small"), Array(2).fill(" this log, term 1, vote for S3"));
+  await reads(page.locator(".remark.kept").first(), /^(log )?on disk/);
   await click(page, "S5");
-  await stores(page, "x: 3", "", "x: 3", "", "store lost with the memory");
+  await stores(page, "x: 3", "", "x: 3", "", "store lost: it was only in memory");
 });
 
 walk("a write that never left is overwritten, and its retry takes effect once", async (page) => {
@@ -128,7 +129,8 @@ walk("a write waits for the next leader, and a follower refuses one", async (pag
 /** Client A stands beside S3, which has saved x=0 for it. */
 async function withClient(page) {
   await elected(page);
-  await counts(page.locator(".stage-stand, .stage-client"), 0);
+  await counts(page.locator(".stage-stand"), 0);
+  await counts(page.getByRole("img", { name: "client: that is you" }), 1);
   await write(page, "x", "0");
   await wait(page, 100);
 }

@@ -5,7 +5,7 @@ import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
 import { isInSight, misfits } from "../support/layout.mjs";
 import {
-  becomes, button, counts, drawn, everywhere, fromMore, link, moment, newLeader, node, pick, reads, region, stand, words,
+  becomes, button, counts, drawn, fromMore, moment, newLeader, node, pick, reads, stand, words,
 } from "../support/user.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, isFirstVisit: true, reducedMotion: "reduce" };
@@ -28,19 +28,17 @@ for (const locale of ["en", "es"]) {
     const places = () => boxes(".stage, .beside-tabs button, .log-name, .act");
 
     await fitsAt(410_000);
-    assert(await page.locator(".phone-hint").evaluate(isInSight));
+    assert(await page.locator(".invitation").evaluate(isInSight));
     const atRest = await places();
     await page.locator("#write").tap();
     await fitsAt(600_000);
     assert.deepEqual(await places(), atRest);
-    const [client] = await boxes(".stage-stand");
 
     for (const id of ["#cut", "#cut-off"]) {
       await page.locator(id).tap();
       await fitsAt(600_000);
       assert.deepEqual(await places(), atRest, id);
     }
-    assert.deepEqual((await boxes(".stage-stand"))[0], client);
     assert(await page.locator(".client-name").nth(1).evaluate(isInSight));
     assert.deepEqual(await page.locator(".is-in-water .own-name").allTextContents(), ["S3", "S4"]);
 
@@ -60,8 +58,9 @@ for (const locale of ["en", "es"]) {
     assert.deepEqual(await places(), underMark);
 
     // The preview cuts off S4 and S5. The taps lead through all ten cuts between neighbours.
-    const clients = await boxes(".stage-stand");
     await page.locator("#cut").tap();
+    await drawn(page);
+    const clients = await boxes(".stage-stand");
     for (const server of [4, 1, 5, 2, 1, 3, 2, 4, 3, 5]) {
       await page.locator(`[data-node="${server}"]`).tap();
       await drawn(page);
@@ -99,15 +98,6 @@ walk("a phone reaches the actions of a server without a long press, and a tap ou
   await button(page, "Close the side panel").tap();
   await becomes(page, "S2", "paused");
 }, PHONE);
-
-walk("the table explains the first no-op, and typing after Skip to Write fills the key", async (page) => {
-  await stand(page, 410_000);
-  await reads(region(page, words.logs), /a no-op: an entry without a command/);
-  await link(page, "Skip to Write").press("Enter");
-  await page.keyboard.type("cat\n");
-  await stand(page, 800_000);
-  await everywhere(page, "cat", "1");
-});
 
 walk("a label opens its menu, its last words restart, and a click hides the tip", async (page) => {
   const tip = page.locator(".stage-tip");

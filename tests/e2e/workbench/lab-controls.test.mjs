@@ -6,7 +6,7 @@ import { walk } from "../support/harness.mjs";
 import { chips, elected, entries, wait } from "../support/lab.mjs";
 import {
   becomes, between, button, choose, counts, drawn, fromMenu, goes, node, openSettings, openStores, openTab, reads, said, stand,
-  state, stateOf, words, write,
+  state, stateOf, tab, words, write,
 } from "../support/user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -101,6 +101,7 @@ walk("with nine servers, a phone keeps the results above the form, and the form 
   });
 
   // A remark covers neither a row nor the forecast, whether or not it has room under them.
+  await tab(page, words.timers).tap();
   for (const nodes of [9, 5]) {
     await stand(page, 1_020_000, `title = "T"\nnodes = ${nodes}\nuntil = "60s"\nstep = [{ at = "1s", crash = "leader" }]`);
     await page.locator("#write").tap();

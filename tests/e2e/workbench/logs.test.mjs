@@ -172,11 +172,9 @@ walk("the latest write is whole, and the stores are one press away", async (page
   await showsData(page, ["name=Ada", ...writes].slice(-8));
   await counts(page.locator(".store-arrow"), 5);
 
-  const seats = await boxes(page.locator("[data-node]"));
   await page.locator(".decision-line").click();
   await region(page, /^Why did/).waitFor();
-  assert.deepEqual(await boxes(page.locator("[data-node]")), seats);
-  await showsData(page, writes.slice(-1));
+  await showsData(page, writes.slice(-4));
 
   for (const [width, height] of [[360, 640], [390, 664]]) {
     await page.setViewportSize({ width, height });
@@ -186,6 +184,7 @@ walk("the latest write is whole, and the stores are one press away", async (page
   assert(await page.locator(".entry").first().evaluate(isInSight), "the answer covers the logs");
   assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 664);
 
+  await button(page, "Close the side panel").click();
   await tab(page, words.store).click();
   await reads(page.locator(".logs"), /name\s+stock[^]*Ada\s+259\s*$/);
   await button(requests(page), /^9 more requests$/).click();
@@ -248,7 +247,7 @@ walk("a large window shows nine writes, and the side panel leaves their type alo
 
 walk("five keys have their columns, and long words stay whole and distinct", async (page) => {
   await stand(page, 410_000);
-  await reads(page.locator(".store").filter({ hasText: /./ }), /^The stores are empty/);
+  assert.deepEqual(await page.locator(".store").allTextContents(), Array(5).fill("empty"));
   await writeAll(page, ["city=Lisbon", "country=Portugal", "river=Tagus", "food=sardines", "music=fado"]);
   await counts(page.locator(".store-key"), 5);
   const [entry] = await boxes(page.locator(".logs .entry-mark"));
@@ -277,6 +276,7 @@ walk("terms stay in sight beside the side panel, and named commands stay longest
   await reads(page.locator(".displaced-remarks"), /^S1, S2: will be overwritten$/);
 
   await tab(page, words.variables).click();
+  await page.setViewportSize({ width: 1075, height: 650 });
   await showsTerms(5, "44555");
   await stand(page, 2_900_000, await scenario("screen/five-writes"));
   await showsTerms(1, "11222");

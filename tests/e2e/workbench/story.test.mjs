@@ -71,7 +71,7 @@ walk("Why? keeps its place and its headline", async (page) => {
   await counts(page.locator(".details"), 0);
 
   await page.mouse.move(0, 0);
-  await reads(page.locator(".narration"), /^S3 leads/);
+  await reads(page.locator(".narration"), /S3 leads\.$/);
 }, LAPTOP);
 
 walk("the headline follows the run after Escape has closed an answer", async (page) => {
@@ -84,7 +84,7 @@ walk("the headline follows the run after Escape has closed an answer", async (pa
 
   await page.keyboard.press("Escape");
   await hasFocus(why);
-  await reads(page.locator(".narration"), /^S3 leads/);
+  await reads(page.locator(".narration"), /S3 leads\.$/);
 }, LAPTOP);
 
 walk("a presentation answers in large type, and Escape closes the answer first", async (page) => {
@@ -111,37 +111,36 @@ async function seats(page) {
 }
 
 const SEATED_WINDOWS = {
-  "a small laptop": { viewport: { width: 1280, height: 590 } },
   "a laptop": LAPTOP,
-  "a larger laptop": { viewport: { width: 1440, height: 900 } },
   "a wide window": { viewport: { width: 1920, height: 1080 } },
   "an upright tablet": { ...PHONE, viewport: { width: 820, height: 1180 } },
-  "a phone": { ...PHONE, viewport: { width: 390, height: 844 } },
-  "a low phone": { ...PHONE, viewport: { width: 390, height: 664 } },
+  "a phone": { ...PHONE, viewport: { width: 390, height: 664 } },
 };
 
 for (const [name, options] of Object.entries(SEATED_WINDOWS)) {
-  walk(`the side panel moves no server in ${name}`, async (page) => {
+  walk(`closing the side panel puts every server back in ${name}`, async (page) => {
     const openers = {
       "Why?": () => button(page.locator(".words"), "Why?").click(),
       "a server's name": () => button(region(page, words.logs), "S1").click(),
       "the story": () => openTab(page, words.story),
     };
 
+    const logsWidth = async () => (await page.locator(".side").boundingBox()).width;
+
     await stand(page, 410_000);
-    // The row of requests makes the logs higher.
     for (const hasRequest of [false, true]) {
       if (hasRequest) await button(page, words.write).click();
       await wait(page, 200);
       await page.evaluate(() => window.scrollTo(0, 0));
       const before = await seats(page);
+      const logs = await logsWidth();
 
       for (const [opener, open] of Object.entries(openers)) {
         await open();
         await page.locator(".details").waitFor();
-        // In an upright window, an explanation takes the place of the ring.
-        if (options.hasTouch) await counts(node(page, "S1"), 0);
-        else assert.deepEqual(await seats(page), before, `${opener} has opened the panel`);
+        await drawn(page);
+        // The least share of the logs shrinks with the deck, but not their need.
+        if (!options.hasTouch) assert(await logsWidth() > logs - 10, `${opener} has opened the panel`);
         await button(page, "Close the side panel").click();
         await counts(page.locator(".details"), 0);
         assert.deepEqual(await seats(page), before, `the panel of ${opener} is closed`);

@@ -109,19 +109,21 @@ walk("the mouse and the keyboard decide the race", async (page) => {
   await stand(page, QUIET);
   await button(page, words.crashLeader).click();
   await stand(page, QUIET + 40_000);
+  await counts(page.locator(".timer-handle"), 0);
+  await button(page, "Who will lead next? Watch the timers").click();
+  await counts(page.locator(".timer-handle"), 4);
   await counts(page.locator(".timer-vote > *"), 0);
   await button(page, "Show who would win").click();
   await reads(forecast(page), /^S\d would win term 2/);
   await counts(page.locator(".timer-vote > *"), 4);
 
   await stand(page, 1_020_000, afterCrash(5));
-  await tab(page, words.timers).and(page.locator("[aria-selected=true]")).waitFor();
   await counts(page.locator(".timer-handle"), 4);
   const [, winner] = /^(S\d) would win/.exec(await forecast(page).innerText());
   const id = (await byLength(page)).at(-1);
   await drag(page, handle(page, id), toNow(page));
   await stand(page, 2_500_000);
-  await tab(page, words.store).and(page.locator("[aria-selected=true]")).waitFor();
+  await tab(page, words.timers).and(page.locator("[aria-selected=true]")).waitFor();
 
   await button(page, /^Undo/).click();
   await reads(forecast(page), new RegExp(`^${winner} would win`));
@@ -157,11 +159,12 @@ walk("the mouse and the keyboard decide the race", async (page) => {
   assert(await page.locator(".timer-handle").last().evaluate(isInSight));
   await fits(page);
 
-  await tab(page, words.timers).click();
   await experiments(page);
 }, LAPTOP);
 
 walk("a finger decides the race", async (page) => {
+  await page.evaluate(() => (location.hash = "lab/race"));
+  await page.locator(".timer-handle").first().waitFor();
   await stand(page, 1_020_000, afterCrash(3));
   await counts(page.locator(".timer-handle"), 2);
   await reads(forecast(page), /Drag a bar/);

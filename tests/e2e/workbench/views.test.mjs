@@ -120,6 +120,7 @@ walk("the logs fold 10,000 entries and keep their difference in sight", async (p
   await button(logs, words.jumpToHead).click();
   await counts(entry(9_999), 3);
   // Tab reaches each timer, which needs the arrows for itself. It reaches the first name, and the arrows everything else.
+  await logs.getByRole("tab", { name: words.timers }).click();
   await counts(logs.locator("[role=slider][tabindex='0']"), 3);
   await logs.getByRole("tab", { name: words.store }).click();
   await counts(logs.locator("table [tabindex='0']"), 1);

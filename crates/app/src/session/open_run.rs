@@ -184,11 +184,8 @@ impl OpenRun {
 
     /// Lets `wall` seconds pass. In a comparison, the run goes no further than the time of its `twin`, in µs.
     pub(crate) fn play_frame(&mut self, wall: f64, twin: Option<f64>) {
-        let start = self.timers.begin_frame(&self.playback);
         self.teller
             .play_frame(wall, twin, &mut self.playback, &mut self.deciding);
-        self.timers
-            .end_frame(start, &self.playback, self.headline_status());
     }
 
     pub(crate) fn step(&mut self, twin: Option<&Run>) {

@@ -1,6 +1,7 @@
 //! Drives the app as a user would, in a simulated browser.
 
 mod addresses;
+mod answer_room;
 mod answers_in_any_order;
 mod be_the_server;
 mod browser;
@@ -19,6 +20,7 @@ mod earlier_attempts;
 mod evidence;
 mod failing_runs;
 mod far_servers;
+mod first_screen;
 mod follow_ups;
 mod forecasts;
 mod homework;

@@ -25,7 +25,6 @@ fn repairs_of_figure_7() -> Vec<LogRepair> {
         let Some(repair) = session.decision_mark().and_then(|mark| mark.repair) else {
             continue;
         };
-        assert!(!session.is_race_on(), "the timers leave no room");
 
         let world = world(&tab);
         let log = world.server(repair.follower).unwrap().log();

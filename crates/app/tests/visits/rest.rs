@@ -141,7 +141,7 @@ fn first_visit_ends_with_the_situation_and_keeps_it_in_a_pause() {
         session.tick(FRAME);
         assert_eq!(headline(&session), "S3 leads. All 5 logs agree.");
         assert_eq!(remedy(&session), None);
-        assert_eq!(session.view().untouched_leader, Some(node(3)));
+        assert_eq!(session.view().opening.unwrap().leader, Some(node(3)));
     }
     let (_, answer) = session.answer(&session.view().narration).unwrap();
     assert!(answer.say(Lang::English).contains("vote"));
@@ -150,7 +150,7 @@ fn first_visit_ends_with_the_situation_and_keeps_it_in_a_pause() {
     assert!(headline(&session).contains("x=1"));
     watch(&session, 20);
     assert_eq!(headline(&session), "x=1 is saved.");
-    assert_eq!(session.view().untouched_leader, None);
+    assert_eq!(session.view().opening, None);
 }
 
 #[test]

@@ -143,9 +143,8 @@ fn next_win(rules: &[(NodeId, Rule, Time)]) -> Option<(NodeId, Term, Time)> {
 }
 
 #[test]
-fn first_visit_opens_on_the_race_and_the_shortest_bar_wins() {
+fn shortest_bar_wins_the_first_election() {
     let session = first_visit();
-    assert!(session.is_race_on());
     let before = bars(&session);
     assert_eq!(before.len(), 5);
     let longest_bar = session.timers(true).longest_bar;
@@ -158,23 +157,6 @@ fn first_visit_opens_on_the_race_and_the_shortest_bar_wins() {
 
     skip(&session, 400);
     assert_eq!(copy(&session).world().leader(), Some(before[0].0));
-    assert!(!session.is_race_on());
-}
-
-#[test]
-fn race_is_on_only_while_a_majority_can_elect() {
-    let session = after_crash("");
-    assert!(session.is_race_on());
-
-    assert!(step(&session, "load = { rate = 10 }"));
-    assert!(!session.is_race_on());
-    assert!(step(&session, "stop = 'load'"));
-    assert!(session.is_race_on());
-
-    for _ in 0..2 {
-        assert!(step(&session, "crash = 'follower'"));
-    }
-    assert!(!session.is_race_on());
 }
 
 #[test]
@@ -221,7 +203,6 @@ fn chapter_leads_to_a_tie_that_the_reader_can_break() {
     let mut tab = Tab::new();
     tab.follow("lab/race");
     let session = tab.app.session().clone();
-    assert!(session.is_race_on());
     assert_eq!(tab.app.arrival(), Some(Arrival::Race));
     let tie = result(&session);
     assert_eq!(tie.outcome, RaceOutcome::SplitVote);
@@ -566,32 +547,6 @@ fn race_leaves_time_to_guess_unless_a_request_waits() {
         let hurried = seconds_of_race(&session);
         assert!(hurried < seconds, "{seed}: {hurried}");
     }
-}
-
-fn play_until(session: &Session, words: &str) {
-    for _ in 0..600 {
-        if headline(session).contains(words) {
-            return;
-        }
-        assert!(session.is_race_on(), "{}", headline(session));
-        session.tick(FRAME);
-    }
-    panic!("no headline says {words}");
-}
-
-#[test]
-fn timers_stay_until_the_lab_rests_or_a_request_comes() {
-    let session = after_crash("");
-    session.act(Act::Play).unwrap();
-    play_until(&session, " leads.");
-    assert!(!session.is_race_on());
-
-    let session = first_visit();
-    play_until(&session, " wins ");
-    session.act(Act::Halt).unwrap();
-    assert!(session.is_race_on());
-    assert!(step(&session, "request = { put = 'x', value = '1' }"));
-    assert!(!session.is_race_on());
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! When the lab shows *Timers*, and when that tab shows its forecast.
+//! When the tab *Timers* shows its forecast.
 
 use flotilla_app::race::RaceLine;
 use flotilla_app::session::act::Act;
@@ -6,7 +6,7 @@ use flotilla_app::session::{Session, TimerAct};
 use flotilla_raft::Term;
 
 use crate::browser::Tab;
-use crate::timers::{bars, lab, let_arrive, skip, step, timer};
+use crate::timers::{bars, let_arrive, skip, step, timer};
 
 const FRAME: f64 = 0.05;
 
@@ -80,43 +80,4 @@ fn forecast_goes_when_the_next_term_starts() {
         session.tick(FRAME);
     }
     assert_eq!(verdict(&session), None);
-}
-
-#[test]
-fn store_stays_in_sight_while_all_servers_refill_theirs() {
-    let session = lab("");
-    assert!(step(&session, "request = { put = 'x', value = '1' }"));
-    skip(&session, 200);
-    assert!(step(&session, "crash = 'all'"));
-    assert!(step(&session, "restart = 'all'"));
-
-    session.act(Act::Play).unwrap();
-    for _ in 0..1_000 {
-        assert!(!session.is_race_on(), "{}", session.moment().at);
-        session.tick(FRAME);
-    }
-    let states = session.view().states.clone();
-    assert!(
-        states.iter().all(|state| state.pairs.len() == 1),
-        "{states:?}"
-    );
-
-    assert!(step(&session, "crash = 'leader'"));
-    assert!(session.is_race_on());
-}
-
-#[test]
-fn restarted_server_that_is_cut_off_does_not_hide_the_race() {
-    let session = lab("");
-    assert!(step(&session, "request = { put = 'x', value = '1' }"));
-    skip(&session, 200);
-    for verb in [
-        "isolate = 'S1'",
-        "crash = 'S1'",
-        "restart = 'S1'",
-        "crash = 'leader'",
-    ] {
-        assert!(step(&session, verb));
-    }
-    assert!(session.is_race_on());
 }

@@ -113,15 +113,3 @@ fn dashboard_agrees_with_the_servers_also_on_a_branch() {
         "{all_saved}"
     );
 }
-
-#[test]
-fn only_a_sentence_about_entries_tells_of_the_logs() {
-    let mut tab = Tab::open(&std::rc::Rc::default(), "lab/race");
-    assert!(tab.app.session().is_race_on() && !tab.app.session().tells_of_logs());
-
-    tab.run_for(2_000);
-    let leader = crate::controls::world(&tab).leader().unwrap();
-    tab.act(Act::WriteTo(leader));
-    tab.run_for(15);
-    assert!(tab.app.session().tells_of_logs());
-}

@@ -15,7 +15,7 @@ use crate::ui::widgets::button::button;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::workbench::playback::texts::TransportTexts;
-use crate::ui::workbench::{Workbench, headline, stage, why};
+use crate::ui::workbench::{Workbench, deck, headline, stage, why};
 
 /// Captions with more characters get smaller type and more room.
 const LONG_CAPTION: usize = 100;
@@ -59,6 +59,18 @@ pub(in crate::ui::places) fn presentation(bench: &Rc<Workbench>) -> Html {
         .iter()
         .any(|stop| stop.caption.chars().count() > LONG_CAPTION);
 
+    // That view is the answer already.
+    let has_why = beside != Panel::Figure;
+    let views = html! {
+        <>
+            <div class="stage-slot" id={CLUSTER} tabindex="-1">
+                { stage::cluster(bench) }
+                if has_why { { why::floating_answer(bench) } }
+            </div>
+            if beside != Panel::Nothing { <div class="side">{ bench.details.view(beside) }</div> }
+        </>
+    };
+
     html! {
         <main key="presentation" class="presentation" style={bench.style()}>
             if presentation.title.is_empty() {
@@ -73,13 +85,9 @@ pub(in crate::ui::places) fn presentation(bench: &Rc<Workbench>) -> Html {
                     { headline::line(bench) }
                 }
             </div>
-            <div class="deck">
-                <div class="stage-slot" id={CLUSTER} tabindex="-1">{ stage::cluster(bench) }</div>
-                if beside != Panel::Nothing { <div class="side">{ bench.details.view(beside) }</div> }
-            </div>
+            { deck::deck(bench, views) }
             { bench.logs.all_stores() }
-            // That view is the answer already.
-            if beside != Panel::Figure { { why::button_of_latest(bench) }{ why::floating_answer(bench) } }
+            if has_why { { why::button_of_latest(bench) } }
             <div class="presenter row-lines apart">
                 <p class="detour row-lines" aria-live="polite">{ detour(bench) }</p>
                 <div class="row-lines">

@@ -114,7 +114,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     html! {
         <section class="stage" tabindex="-1" aria-label={name.get(lang)}>
             <StageCanvas session={menus.session.clone()} selected={props.selected} answers={props.answers} has_menus={props.has_menus}
-                draft={groups.map(Grouping::groups)} link_ends={link_ends.map(|ends| NodeSet::from_iter(ends.iter().copied()))} {client_card} chooses_first={props.has_phone_frame}
+                draft={groups.map(Grouping::groups)} link_ends={link_ends.map(|ends| NodeSet::from_iter(ends.iter().copied()))} {client_card} has_phone_frame={props.has_phone_frame}
                 message_in_table={props.message_in_table} {on_press} />
             if let Some(menu) = menu { { menu } }
         </section>

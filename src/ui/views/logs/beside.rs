@@ -23,7 +23,7 @@ const TABS: [BesideTab; 3] = [BesideTab::Store, BesideTab::Timers, BesideTab::Va
 const LOGS: &str = "only-logs";
 
 impl BesideTab {
-    pub(super) const fn id(self) -> &'static str {
+    pub(crate) const fn id(self) -> &'static str {
         match self {
             Self::Store => "store",
             Self::Timers => "timers",
@@ -43,7 +43,7 @@ pub(crate) enum BesideContent {
 pub(crate) struct Beside {
     /// `None` if the logs stand alone.
     pub content: Option<BesideContent>,
-    /// `true` if the user or the story asks for it. Without room beside the logs, it then takes their place.
+    /// `true` if the user asks for it. Without room beside the logs, it then takes their place.
     pub is_chosen: bool,
     /// `true` where the logs stand alone until the user chooses a tab, however much room there is.
     pub is_optional: bool,

@@ -25,8 +25,8 @@ const LONG_LOG: u64 = 40;
 const FOOT_LINE: f64 = 32.0;
 /// The further height of the key, where it has a line of its own.
 const KEY_LINE: f64 = 22.0;
-/// The height of the line with the names of groups of columns.
-const GROUPS_LINE: f64 = 16.0;
+/// The height of the line with the names of groups of columns, and of the one for folded rows.
+const LOW_LINE: f64 = 16.0;
 /// The letters that a snapshot's indices and margins take before its values.
 const SNAPSHOT_INDICES: usize = 10;
 
@@ -120,6 +120,8 @@ pub(crate) struct TableContent {
     /// `None` if the table has no line under its logs.
     pub under: Option<UnderLogs>,
     pub commit_note: Option<TableNote>,
+    /// The line that stands for the rows that are left out.
+    pub folded_rows: Option<String>,
 }
 
 #[derive(Default)]
@@ -160,8 +162,8 @@ impl Default for TableCommands {
 pub(crate) struct TableRun {
     /// `true` if the logs are likely to stay short, as in a lesson. The table can then be larger.
     pub is_short: bool,
-    /// `true` while a run with a load plays. Its entries then change in every frame.
-    pub plays_load: bool,
+    /// While such a run plays, its entries change in every frame.
+    pub is_under_load: bool,
     pub play: TablePlay,
     pub title_width: f64,
     /// `true` while the rivers show a cut that the user has not made yet.
@@ -175,6 +177,8 @@ pub(crate) struct TableRun {
 pub(crate) struct UnderLogs {
     pub remedy: Option<Html>,
     pub decision: Option<TableDecision>,
+    /// Explains the table to a newcomer. It goes before the key.
+    pub introduction: Option<Html>,
     pub key: Option<Html>,
     /// The button at its end.
     pub legend: Html,
@@ -195,13 +199,14 @@ impl TableContent {
             column: None,
             under: None,
             commit_note: None,
+            folded_rows: None,
         }
     }
 
     pub(super) fn needs(
         &self,
         opened: Option<u64>,
-        is_window_large: bool,
+        scale: Option<f64>,
         texts: LogsTexts,
     ) -> TableNeeds<'_> {
         let name = width_in_letters(texts.snapshot());
@@ -215,7 +220,7 @@ impl TableContent {
         };
         let foot_lines = u8::from(self.has_foot(opened)) + u8::from(self.under.is_some());
         let has_key = self.under.as_ref().is_some_and(|under| under.key.is_some());
-        let has_groups = !self.groups().is_empty();
+        let low_lines = u8::from(!self.groups().is_empty()) + u8::from(self.folded_rows.is_some());
         let rivers = self.rows.iter().filter(|row| row.has_river).count();
 
         let run = self.run.as_ref();
@@ -224,7 +229,7 @@ impl TableContent {
         } else {
             5
         };
-        let columns_max = if run.is_some_and(|run| run.plays_load) {
+        let columns_max = if run.is_some_and(|run| run.is_under_load && run.play.is_playing) {
             LOAD_COLUMNS_MAX
         } else {
             usize::MAX
@@ -235,11 +240,7 @@ impl TableContent {
             rivers: if self.has_thin_rivers() { 0 } else { rivers },
             span: self.span.clone(),
             is_of_run: run.is_some(),
-            is_large: is_window_large
-                && self
-                    .beside
-                    .as_ref()
-                    .is_some_and(|beside| !beside.is_optional),
+            scale,
             columns: columns_min..=columns_max,
             opened,
             picked: [&self.indices.wanted[..], &self.indices.pointed].concat(),
@@ -254,7 +255,7 @@ impl TableContent {
             beside: self.column.as_ref().map(|column| column.needs),
             is_beside_first: self.beside.as_ref().is_some_and(Beside::comes_first),
             snapshot_width: snapshot_width(name)..=snapshot_width(with_values),
-            foot: FOOT_LINE * f64::from(foot_lines) + GROUPS_LINE * f64::from(has_groups),
+            foot: FOOT_LINE * f64::from(foot_lines) + LOW_LINE * f64::from(low_lines),
             key_line: has_key.then_some(KEY_LINE),
         }
     }

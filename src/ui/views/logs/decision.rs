@@ -12,7 +12,6 @@ pub(crate) struct TableDecision {
     pub words: String,
     /// The entries that others have replaced, struck out.
     pub overwritten: Html,
-    pub passes: bool,
     pub repair: Option<TableRepair>,
     /// Opens the explanation, where the place offers one.
     pub on_why: Option<Callback<MouseEvent>>,
@@ -39,12 +38,11 @@ impl TableDecision {
         }
 
         let words = html! { <><span>{ words }</span>{ self.overwritten.clone() }</> };
-        let class = classes!("decision-line", self.passes.then_some("passes"));
         html! {
             if let Some(onclick) = &self.on_why {
-                <button type="button" {class} {onclick}>{ words }</button>
+                <button type="button" class="decision-line" {onclick}>{ words }</button>
             } else {
-                <p {class}>{ words }</p>
+                <p class="decision-line">{ words }</p>
             }
         }
     }

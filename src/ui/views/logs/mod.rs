@@ -42,7 +42,7 @@ use flotilla_simulator::check::Suspects;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts, Variable};
 use flotilla_simulator::sim::first_copy;
 use flotilla_simulator::sim::kv::SharedCommand;
-use flotilla_text::i18n::{Lang, width_in_letters};
+use flotilla_text::i18n::{Lang, list, width_in_letters};
 pub(crate) use knowledge::{SHOW_EVERYTHING, known_logs};
 use remarks::{LogRemark, RowRemark};
 use repair::TableRepair;
@@ -96,6 +96,8 @@ pub(crate) struct LogsProps {
     pub(crate) has_decisions: bool,
     /// `true` if the line under the logs explains the entries, while it has nothing else to say.
     pub(crate) has_key: bool,
+    /// `true` in the lab until the first action. That line then says what the table shows.
+    pub(crate) is_untouched: bool,
     /// A button for the end of that line.
     pub(crate) legend: Html,
     /// A button that takes the whole line.
@@ -106,6 +108,8 @@ pub(crate) struct LogsProps {
     pub(crate) previews_cut: bool,
     /// The servers that are no members. Their rows recede.
     pub(crate) outsiders: NodeSet,
+    /// The servers whose rows only repeat others, and give their room to an answer.
+    pub(crate) folded: NodeSet,
     pub(crate) variables: Vec<VariableColumn>,
     /// The parts that servers play in a card. They get a column.
     pub(crate) labels: Vec<(NodeId, String)>,
@@ -225,10 +229,7 @@ fn key(logs: &[LogView], shows_variables: bool, lang: Lang) -> Html {
     html! {
         <p class="log-key" style={term_style(term)}>
             <span><b>{ term.0 }</b><span>{ texts.key_term() }</span></span>
-            <span class="of-filled">
-                <i class="filled" />
-                <span>{ texts.key_filled() }{ " " }<span class="long">{ texts.key_commit_index() }</span><span class="short">{ "(commitIndex)" }</span></span>
-            </span>
+            <span><i class="filled" />{ texts.key_filled() }</span>
             <span><i />{ texts.key_outlined() }</span>
             if has_hatching { <span><i class="hatched" />{ texts.only_in_memory() }</span> }
         </p>
@@ -270,7 +271,7 @@ impl ServerLogs {
             commands: self.commands(&span),
             run: Some(TableRun {
                 is_short: props.is_short,
-                plays_load: !props.is_moving && props.is_playing,
+                is_under_load: !props.is_moving,
                 play: self.play(),
                 title_width: 20.0 + 8.5 * self.texts.title().chars().count() as f64,
                 previews_cut: props.previews_cut,
@@ -285,6 +286,7 @@ impl ServerLogs {
                 // It would distract from the compared entries.
                 .filter(|_| props.repair.is_none())
                 .map(|note| self.commit_note(note)),
+            folded_rows: self.folded_rows(),
             rows,
             span,
             entry: Box::new(move |key, index, room| {
@@ -348,6 +350,7 @@ impl ServerLogs {
         has_line.then(|| UnderLogs {
             remedy: props.remedy.clone(),
             decision: mark.map(|mark| self.decision(mark)),
+            introduction: self.introduction(),
             key: props
                 .has_key
                 .then(|| key(&props.logs, shows_variables, self.texts.lang())),
@@ -410,7 +413,6 @@ impl ServerLogs {
             on_why: self.props.on_why.clone(),
             words: self.names.in_sentence(&mark.say(lang), lang),
             overwritten: self.overwritten(mark),
-            passes: mark.passes,
             repair: None,
         };
         let Some(repair) = &self.props.repair else {
@@ -472,7 +474,8 @@ impl ServerLogs {
 
     /// The rows stay in the order of the servers. If no river can part a group from the others, its rows lie in water.
     fn rows_in_place(&self, banks: &Banks, shows_partition: bool) -> Vec<TableRow> {
-        let logs = &self.props.logs;
+        let mut logs = Vec::from_iter(self.props.logs.iter());
+        logs.retain(|log| !self.props.folded.contains(log.id));
         let servers = Vec::from_iter(logs.iter().map(|log| log.id));
         let groups = Vec::from_iter(servers.iter().map(|&id| banks.group_of(id)));
         let waters = if shows_partition {
@@ -483,7 +486,7 @@ impl ServerLogs {
 
         let mut rows = Vec::new();
         let mut above = None;
-        for log in logs.iter() {
+        for log in logs {
             rows.push(TableRow {
                 has_river: above.is_some_and(|above| waters.rivers_below.contains(above)),
                 is_in_water: waters.islands.contains(log.id),
@@ -621,33 +624,31 @@ impl ServerLogs {
             ))
         } else if log.down && matches!(self.props.beside_content(), Some(BesideContent::Store(_))) {
             Some(remarks::kept(log, &self.names, self.texts))
-        } else if self.props.is_moving
-            && let Some(remark) = remarks::unwritten(log, &self.names, self.texts)
-        {
-            Some(remark)
-        } else if self.explains_no_op(log) {
-            Some(remarks::no_op(self.texts))
+        } else if self.props.is_moving {
+            remarks::unwritten(log, &self.names, self.texts)
         } else {
             None
         }
     }
 
-    fn is_of_lab(&self) -> bool {
-        let beside = self.props.beside.as_ref();
-        beside.is_some_and(|beside| !beside.is_optional)
+    /// The first entry that a newcomer sees is a no-op, so that is explained as soon as it is there.
+    fn introduction(&self) -> Option<Html> {
+        if !self.props.is_untouched {
+            return None;
+        }
+
+        let mut entries = self.props.logs.iter().map(|log| log.log.get(LogIndex(1)));
+        let words = match entries.find_map(|entry| entry) {
+            Some(entry) if entry.payload == Payload::Noop => self.texts.no_op_is(entry.term),
+            _ => self.texts.row_is().to_owned(),
+        };
+        Some(html! { <p class="log-introduction">{ words }</p> })
     }
 
-    /// The first entry that a newcomer sees in the lab is a no-op. The leader's row explains it until a second entry comes.
-    fn explains_no_op(&self, log: &LogView) -> bool {
-        let first = LogIndex(1);
-        let logs = &self.props.logs;
-        self.is_of_lab()
-            && log.leads
-            && log
-                .log
-                .get(first)
-                .is_some_and(|entry| entry.payload == Payload::Noop)
-            && logs.iter().all(|log| log.log.last_index() <= first)
+    fn folded_rows(&self) -> Option<String> {
+        let folded = self.props.folded;
+        let names = list(folded.iter().map(|id| self.names.of(id)), self.texts.lang());
+        (!folded.is_empty()).then(|| self.texts.folded_rows(&names))
     }
 
     /// The cells after a server's log.
@@ -782,7 +783,11 @@ impl ServerLogs {
                 <span class="slot awaited" style={term_style(*term)}>{ words }</span>
             };
         }
-        html! { if log.log.last_index() == LogIndex::ZERO { <span class="slot" /> } }
+        html! {
+            if log.log.last_index() == LogIndex::ZERO {
+                <span class="slot">if self.props.is_untouched && room.width >= AWAITED_WIDTH { { self.texts.is_empty() } }</span>
+            }
+        }
     }
 
     /// `true` if the entry was appended since the last rendering, or may have replaced another one.

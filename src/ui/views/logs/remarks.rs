@@ -1,5 +1,5 @@
-//! The words at the end of a log: the copies of a leader's newest entry, the fate of conflicting entries, what is on
-//! the disk, or what a no-op is. A remark reserves no width. If its row has no room, it goes under the logs.
+//! The words at the end of a log: the copies of a leader's newest entry, the fate of conflicting entries, or what is on
+//! the disk. A remark reserves no width. If its row has no room, it goes under the logs.
 
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{
@@ -82,8 +82,11 @@ pub(super) fn displaced<'a>(
     let parts = groups.take(count_max).map(|group| {
         let ((mark, words), _) = group[0];
         let names = group.iter().map(|&(_, name)| name).take(NAMES_MAX);
-        let more = (group.len() > NAMES_MAX).then_some("…");
-        let words = labelled(&list(names.chain(more), lang), words, lang);
+        let mut names = list(names, lang);
+        if group.len() > NAMES_MAX {
+            names += &format!(" +{}", group.len() - NAMES_MAX);
+        }
+        let words = labelled(&names, words, lang);
         let class = (*mark == RemarkMark::Conflict).then_some("bad");
         html! { <span {class}>{ mark.sample() }{ words }</span> }
     });
@@ -201,13 +204,19 @@ pub(super) fn kept(log: &LogView, names: &ServerNames, texts: LogsTexts) -> LogR
     } else {
         texts.on_disk()
     };
+    // Without the list, "on disk" would seem to be about the store beside it.
+    let narrow = if log.log.last_index() > LogIndex::ZERO {
+        texts.log_on_disk()
+    } else {
+        short
+    };
     let words = html! {
         <p class="remark kept">
-            <b>{ short }</b>
+            <b>{ short }</b><b class="short">{ narrow }</b>
             if !parts.is_empty() { <small>{ " " }{ list(&parts, texts.lang()) }</small> }
         </p>
     };
-    LogRemark::new(RemarkMark::Kept(log.log.last_term()), short, words)
+    LogRemark::new(RemarkMark::Kept(log.log.last_term()), narrow, words)
 }
 
 /// Lists what a crash would take. `None` if that is nothing.
@@ -245,12 +254,4 @@ pub(super) fn unwritten(log: &LogView, names: &ServerNames, texts: LogsTexts) ->
     };
     let mark = RemarkMark::Hatched(log.hard_state.current_term);
     Some(LogRemark::new(mark, short, words))
-}
-
-pub(super) fn no_op(texts: LogsTexts) -> LogRemark {
-    LogRemark {
-        words: html! { <p class="remark about-no-op"><small data-term="no-op">{ texts.no_op_is() }</small></p> },
-        least: WIDE_REMARK,
-        short: None,
-    }
 }

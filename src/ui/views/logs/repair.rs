@@ -28,10 +28,10 @@ catalogue! {
         caption(leader: &str, follower: &str, index: LogIndex, term: Term): "AppendEntries {leader} → {follower}: prevLogIndex {index}, prevLogTerm {term}";
         /// After an arrow from this index back to the new one.
         moved_back(index: LogIndex): "prevLogIndex was {index}";
-        /// The heading of the row with the entries of an AppendEntries. At most 7 letters.
-        message: "sent" as "row";
-        /// The heading of the row with the follower's log before a deletion. At most 7 letters.
-        before: "before" as "row";
+        /// The heading of the row with the entries of an AppendEntries. At most 8 letters with the name.
+        message(leader: &str): "{leader} sent" as "row";
+        /// The heading of the row with the follower's log before a deletion. At most 8 letters with the name.
+        before(follower: &str): "{follower} had" as "row";
         deleted: "deleted" as "entries";
         /// The next three follow the sign "=" or "≠".
         equal_terms: "equal terms";
@@ -146,7 +146,7 @@ impl RepairRows<'_> {
 
         html! {
             <tr key="repair message" class="repair">
-                <th scope="row" class="log-name">{ RepairTexts::new(self.lang).message() }</th>
+                <th scope="row" class="log-name">{ RepairTexts::new(self.lang).message(&self.table.names[0]) }</th>
                 if first > 0 {
                     <td key={first} class="repair-field" colspan={first.to_string()}>if has_name { { PREV_LOG_TERM } }</td>
                 }
@@ -244,7 +244,7 @@ impl RepairRows<'_> {
         }));
         Some(html! {
             <tr key="repair former" class="repair repair-former">
-                <th scope="row" class="log-name">{ texts.before() }</th>
+                <th scope="row" class="log-name">{ texts.before(&self.table.names[1]) }</th>
                 <>{ for cells.iter().cloned() }</>
                 { self.rest(cells.len(), Some(texts.deleted())) }
             </tr>

@@ -8,6 +8,7 @@ use flotilla_app::session::view::{
 use flotilla_raft::{LogIndex, NodeId, NodeSet};
 use flotilla_simulator::sim::Outcome;
 use flotilla_text::i18n::width_in_letters;
+use itertools::Itertools;
 use yew::prelude::*;
 
 use super::beside::{BesideCells, BesideColumn, BesideTab};
@@ -32,6 +33,8 @@ const LOST: f64 = 52.0;
 /// The width in which a sentence fits, and in which it needs only one line. A store of many keys keeps the first.
 const LEAST: f64 = 130.0;
 const SENTENCE: f64 = 180.0;
+/// Further keys take no width from the ring.
+const WISHED_MAX: f64 = 200.0;
 /// More keys than a wide window has room for.
 const KEYS_MAX: usize = 24;
 /// The search for keys whose values differ reads so many of each store.
@@ -180,7 +183,12 @@ impl StoreColumn {
     fn needs(&self) -> BesideNeeds {
         let Some(first) = self.columns.first() else {
             let least = LOST * f64::from(!self.stores.lost.is_empty());
-            return store_needs(least, least, SENTENCE);
+            let most = if self.stores.has_writes_to_replay {
+                SENTENCE
+            } else {
+                LEAST
+            };
+            return store_needs(least, least, most);
         };
 
         let whole = GAP + self.keys_width();
@@ -237,15 +245,39 @@ impl StoreColumn {
         fitting
     }
 
-    /// Each sentence stands in the row of a running server.
-    fn empty_cells(&self, width: f64) -> BesideCells {
+    /// Stores that no write has reached yet stand where the first value will.
+    fn empty_cells(&self, width: f64, has_arrows: bool) -> BesideCells {
         let texts = self.texts;
-        let sentences = if self.stores.has_writes_to_replay {
-            vec![texts.stores_are_emptied(), texts.stores_refill()]
-        } else {
-            vec![texts.stores_are_empty()]
-        };
-        let mut sentences = sentences.into_iter().filter(|_| width >= 0.99 * LEAST);
+        let states = self.stores.states.iter();
+        let running = states.clone().positions(|state| has_arrows && !state.down);
+        let rows = states.map(|state| {
+            html! {
+                if state.down {
+                    { self.lost_store(state, 3, width) }
+                } else {
+                    <td class="store-arrow">if has_arrows { <i class="store-way" /> }</td>
+                    <td class="store is-empty"><bdi>{ texts.is_empty() }</bdi></td>
+                    <td />
+                }
+            }
+        });
+
+        let name = html! { <span class="visually-hidden">{ texts.store_is() }</span> };
+        let heading = html! { <span class="store-heading">{ texts.committed_data() }</span> };
+        let end = html! { <span class="visually-hidden">{ texts.is_empty() }</span> };
+        BesideCells {
+            headings: vec![(name, ARROW), (heading, width - ARROW - END), (end, END)],
+            rows: rows.collect(),
+            arrows: running.collect(),
+        }
+    }
+
+    /// For stores without keys that have no room, or that a crash has emptied. Each sentence stands in the row of a running server.
+    fn worded_cells(&self, width: f64) -> BesideCells {
+        let texts = self.texts;
+        let sentences = [texts.stores_are_emptied(), texts.stores_refill()];
+        let has_sentences = self.stores.has_writes_to_replay && width >= 0.99 * LEAST;
+        let mut sentences = sentences.into_iter().filter(|_| has_sentences);
 
         let rows = self.stores.states.iter().map(|state| {
             let sentence = (!state.down).then(|| sentences.next()).flatten();
@@ -283,7 +315,12 @@ impl StoreColumn {
 
     fn cells(&self, width: f64, has_arrows: bool) -> BesideCells {
         if self.columns.is_empty() {
-            return self.empty_cells(width);
+            let is_emptied = self.stores.has_writes_to_replay || !self.stores.lost.is_empty();
+            return if is_emptied || width < 0.99 * LEAST {
+                self.worded_cells(width)
+            } else {
+                self.empty_cells(width, has_arrows)
+            };
         }
         let has_arrows = has_arrows && ARROW + self.keys_width() <= width + 0.01;
         let lead = if has_arrows { ARROW } else { GAP };
@@ -399,6 +436,7 @@ fn store_needs(least: f64, whole: f64, most: f64) -> BesideNeeds {
         tab: BesideTab::Store.id(),
         least,
         whole,
+        wished: (ARROW + whole).clamp(ARROW + CELL + END, WISHED_MAX),
         most,
         leaves: 0.0,
     }

@@ -8,7 +8,8 @@ use std::ops::RangeInclusive;
 
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::view::{
-    ColumnKind, EntryForm, GUTTER, SteadyTable, TableColumn, TableLayout, TablePlay, total_width,
+    ColumnKind, EntryForm, GUTTER, SMALL_LETTER, SteadyTable, TableColumn, TableLayout, TablePlay,
+    total_width,
 };
 use flotilla_app::typed_number::read_whole;
 use flotilla_raft::Term;
@@ -30,7 +31,7 @@ use super::texts::LogsTexts;
 use crate::ui::widgets::arrows::move_focus_in_table;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::form::read_field;
-use crate::ui::widgets::hooks::{length, media, use_kept_focus, use_media, use_size, wake};
+use crate::ui::widgets::hooks::{length, use_deck_share, use_kept_focus, use_size, wake};
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::widgets::theme::{term_style, use_theme};
 
@@ -49,13 +50,26 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     let (width, height) = use_size(&root).unwrap_or((600.0, 0.0));
     use_kept_focus(&root, &[]);
     let opened = use_state_eq(|| None::<u64>);
-    let is_window_large = use_media(media::LARGE);
+    let share = use_deck_share();
     let steady = use_mut_ref(SteadyTable::default);
 
     let middle_opened = opened.filter(|index| content.span.contains(index));
     let lang = use_lang();
     let texts = LogsTexts::new(lang);
-    let needs = content.needs(middle_opened, is_window_large, texts);
+    let scale = share.as_ref().map(|share| share.scale / unit);
+    let needs = content.needs(middle_opened, scale, texts);
+    let is_under_load = content.run.as_ref().is_some_and(|run| run.is_under_load);
+    use_effect_with(
+        (share, needs.wished_width(is_under_load)),
+        |(share, width)| {
+            let share = share.clone();
+            if let Some(share) = &share {
+                share.on_need.emit(Some((share.cause.clone(), *width)));
+            }
+            move || _ = share.map(|share| share.on_need.emit(None))
+        },
+    );
+
     let size = (width / unit, height / unit);
     let still = TablePlay::default();
     let play = content.run.as_ref().map_or(&still, |run| &run.play);
@@ -150,7 +164,7 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
                     { table.commit_note().map(TableNote::caption) }
                     { table.widths() }
                     <thead>{ table.title() }{ table.groups() }{ table.headings() }</thead>
-                    <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain(table.repair_above(row)).chain([table.row(row)])) }</tbody>
+                    <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain(table.repair_above(row)).chain([table.row(row)])).chain(table.folded_rows()) }</tbody>
                 </table>
                 { table.under_logs(style) }
             </div>
@@ -355,10 +369,21 @@ impl FoldedTable<'_> {
                             <span>{ self.texts.declared_columns() }</span>
                         </td>
                     }
-                    if let Some(note) = self.note_above() { <td key={others} colspan={others.to_string()}>{ note }</td> }
+                    if let Some(note) = self.note_above() {
+                        <td key={others} colspan={others.to_string()}>{ note }</td>
+                    } else if let Some(words) = self.subtitle() {
+                        <td key={others} class="log-subtitle" colspan={others.to_string()}><span>{ words }</span></td>
+                    }
                 </tr>
             }
         }
+    }
+
+    /// Says what a log is, as long as the table introduces itself.
+    fn subtitle(&self) -> Option<&'static str> {
+        self.content.under.as_ref()?.introduction.as_ref()?;
+        let words = self.texts.log_is();
+        (SMALL_LETTER * width_in_letters(words) as f64 <= self.title_room).then_some(words)
     }
 
     /// The term whose tint a column has, because the sentence is about it.
@@ -405,6 +430,10 @@ impl FoldedTable<'_> {
             voice,
             note.map(TableNote::sentence),
             self.displaced_remarks(2),
+            under
+                .introduction
+                .clone()
+                .filter(|_| !self.has_no_entries()),
         ];
         let mut parts = parts.into_iter().flatten();
         let first = parts.next();
@@ -517,6 +546,15 @@ impl FoldedTable<'_> {
                 </td>
             </tr>
         })
+    }
+
+    fn folded_rows(&self) -> Option<Html> {
+        let words = self.content.folded_rows.as_deref()?;
+        // The names and the remarks have a column each.
+        let columns = self.columns().len() + self.notes().count() + 2;
+        Some(
+            html! { <tr key="folded" class="folded-rows"><td key={columns} colspan={columns.to_string()}>{ words }</td></tr> },
+        )
     }
 
     fn repair(&self) -> Option<&TableRepair> {

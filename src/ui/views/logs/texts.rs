@@ -27,18 +27,22 @@ catalogue! {
         twin_title: "Logs of the second run";
         /// The heading of the row of indices.
         index: "Index";
+        /// After the title, on the first screen. At most 30 letters.
+        log_is: "every write, in order";
+        /// In the place of a log or a store. At most 8 letters.
+        is_empty: "empty";
         /// The line under the table, after a filled entry.
-        key_filled: "knows it is committed";
-        /// After "knows it is committed". "Its" is the server's.
-        key_commit_index: "(up to its commitIndex)";
-        /// After an outlined entry.
-        key_outlined: "only holds it";
+        key_filled: "committed" as "key";
+        /// After an outlined entry. It means "not yet committed".
+        key_outlined: "not yet, as far as this server knows";
         /// After the digit of an entry.
         key_term: "term" as "key";
         /// After a hatched entry, and beside a log that has some. Keep it short.
         only_in_memory: "only in memory";
         /// Beside the log of a server that is down, and above the variables that survive a crash. Keep it short.
         on_disk: "on disk";
+        /// The same where the list has no room. At most 9 letters in each of two lines.
+        log_on_disk: "log on disk";
         /// Parts of a list after "on disk".
         kept_snapshot: "the snapshot";
         kept_log: "this log";
@@ -68,8 +72,11 @@ catalogue! {
         needs(majority: usize): "needs {majority}";
         /// The servers whose slow disks are still writing the entry. At most 15 letters.
         await_disks(count: usize): "{count} awaits disk" | "{count} await disks" for count;
-        /// Beside the first entry of a run. Keep it short.
-        no_op_is: "A new leader first appends a no-op: an entry without a command.";
+        /// Under the table on the first screen, here and below. At most 110 letters.
+        row_is: "A log lists the writes. A committed write is final. The store is the data after the committed writes.";
+        no_op_is(term: Term): "A new leader begins with a no-op, an entry without a write. The {term} is its term: the number of its election.";
+        /// The last line of a table that has left these servers out. At most 40 letters besides their names.
+        folded_rows(servers: &str): "{servers}: the same as a log above";
         copies_are: "The servers that store the leader's last entry.";
         doomed: "will be overwritten";
         other_committed(index: u64): "Another entry {index} is committed";
@@ -79,12 +86,13 @@ catalogue! {
         beside: "Beside the logs";
         stores: "Stores" as "noun";
         store_is: "The keys and values that the server has made of its applied entries";
-        stores_are_empty: "The stores are empty.";
+        /// Above empty stores. At most 17 letters.
+        committed_data: "committed data";
         /// This and the next text stand in two rows of a table. Keep them short.
         stores_are_emptied: "A crash emptied the stores.";
         stores_refill: "The next commit refills them from the logs.";
         /// In the place of the store of a server that is down. Keep it short.
-        store_is_lost: "store lost with the memory";
+        store_is_lost: "store lost: it was only in memory";
         /// The same for a narrow column. Each word has a line, with at most 8 letters.
         store_is_lost_short: "store lost";
         store_is_volatile: "The store is volatile. The server rebuilds it after a restart.";

@@ -81,6 +81,7 @@ impl VariableCells<'_> {
                 tab: BesideTab::Variables.id(),
                 least,
                 whole: least,
+                wished: least,
                 most: 1.9 * least,
                 leaves: GUTTER,
             },

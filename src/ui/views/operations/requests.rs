@@ -14,7 +14,9 @@ use yew::prelude::*;
 use super::client_texts::ClientTexts;
 use super::texts::OperationsTexts;
 use crate::ui::widgets::checkbox::checkbox;
-use crate::ui::widgets::hooks::{CLUSTER, use_act, use_is_twin, use_kept_focus, use_size};
+use crate::ui::widgets::hooks::{
+    CLUSTER, use_act, use_deck_share, use_is_twin, use_kept_focus, use_size,
+};
 use crate::ui::widgets::popover::{Dropdown, close_around};
 use crate::ui::widgets::text::{cut, use_lang};
 
@@ -22,7 +24,7 @@ use crate::ui::widgets::text::{cut, use_lang};
 const LETTERS_MAX: usize = 24;
 /// In a line with fewer pixels, the switch for retries unfolds with the other requests.
 const WIDTH_FOR_SWITCH: f64 = 600.0;
-/// The height of a line of the list. `clients/requests.css` has the same.
+/// The height of a line of the list at scale 1. `clients/requests.css` has the same.
 const LINE: f64 = 24.0;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -54,7 +56,8 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
         .requests
         .iter()
         .any(|request| request.sender.letter().is_some());
-    let room = ((height / LINE) as usize).max(1);
+    let scale = use_deck_share().map_or(1.0, |share| share.scale);
+    let room = ((height / (LINE * scale)) as usize).max(1);
     let listed = listed_requests(&props.requests, room);
     let mut folded = props.requests.to_vec();
     folded.retain(|request| !listed.contains(&request));

@@ -1,4 +1,4 @@
-//! Draws the lab's clients: each as a card with its name and its belief, and a line to the server that it waits for.
+//! Draws the lab's clients: each with its name and its belief, and a line to the server that it waits for.
 
 use flotilla_app::session::view::{
     ClientReply, ClientView, FlightContent, FlightView, RequestSender, RequestView,
@@ -7,30 +7,61 @@ use flotilla_raft::NodeId;
 use flotilla_simulator::sim::{LegEnd, RequestState};
 use flotilla_text::i18n::width_in_letters;
 
+use super::client_card::ClientWords;
 use super::frame::Frame;
 use super::layout::Curve;
 use super::marks::Brush;
 use super::sizes::LETTER_WIDTH;
-use super::stands::Stand;
+use super::stands::StandForm;
+use super::texts::SceneTexts;
 use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::point::Point;
 
 impl Frame<'_> {
     pub fn placed_clients(&self, brush: Brush) {
-        for (client, stand) in self.scene.placed_clients().iter().zip(&self.layout.stands) {
-            self.placed_client(brush, client, stand);
+        let mut clients = self.scene.placed_clients().iter();
+        for stand in &self.layout.stands {
+            let words = match clients.next() {
+                Some(client) => self.client_words(client, stand.form),
+                None => self.words_before_request(stand.form),
+            };
+            stand.draw(brush, &words);
         }
     }
 
-    fn placed_client(&self, brush: Brush, client: &ClientView, stand: &Stand) {
+    fn client_words(&self, client: &ClientView, form: StandForm) -> ClientWords {
         let texts = ClientTexts::new(self.lang);
-        let belief = match (client.leader(), client.asks) {
-            (Some(leader), _) => texts.believes(&leader.to_string()),
-            (None, Some(asked)) => texts.asks(&asked.to_string()),
-            (None, None) => texts.knows_no_leader().to_owned(),
+        let letter = client.letter.to_string();
+        ClientWords {
+            name: match form {
+                StandForm::Letter => letter,
+                StandForm::Body | StandForm::Wide if client.is_proxy => texts.proxy_label(&letter),
+                _ => texts.label(&letter),
+            },
+            belief: match (client.leader(), client.asks) {
+                (Some(leader), _) => texts.believes(&leader.to_string()),
+                (None, Some(asked)) => texts.asks(&asked.to_string()),
+                (None, None) => texts.knows_no_leader().to_owned(),
+            },
+            is_chosen: client.is_chosen,
+            loses_reply: client.loses_reply,
+        }
+    }
+
+    fn words_before_request(&self, form: StandForm) -> ClientWords {
+        let texts = SceneTexts::new(self.lang);
+        let name = if form == StandForm::Letter {
+            ""
+        } else {
+            texts.client()
         };
-        stand.draw(brush, client, &belief, texts);
+        ClientWords {
+            name: name.to_owned(),
+            belief: texts.is_you().to_owned(),
+            is_chosen: true,
+            loses_reply: false,
+        }
     }
 
     pub fn reply(&self, brush: Brush, middle: Point, reply: ClientReply) {

@@ -228,8 +228,7 @@ impl<'a> Frame<'a> {
     /// `true` if a box lies on the stage, and covers no server, client or label, and no `taken` area.
     pub fn is_clear(&self, middle: Point, size: (f64, f64), taken: &[Area]) -> bool {
         let layout = self.layout;
-        (size.0 / 2.0..layout.size.0 - size.0 / 2.0).contains(&middle.x)
-            && (size.1 / 2.0..layout.size.1 - size.1 / 2.0).contains(&middle.y)
+        layout.contains((middle, size))
             && layout
                 .stands
                 .iter()
@@ -437,7 +436,7 @@ mod tests {
     fn on_stage(scene: &Scene, check: impl Fn(&Frame, &[FlightMark])) {
         let frame = Frame {
             scene,
-            layout: &Layout::of(scene, (660.0, 404.0), &scene.groups, &[]),
+            layout: &Layout::of(scene, (660.0, 404.0).into(), &scene.groups, &[]),
             motions: &Default::default(),
             attention: &Default::default(),
             lang: Lang::English,

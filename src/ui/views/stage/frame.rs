@@ -142,7 +142,7 @@ impl Frame<'_> {
             }
         };
         each(&|server| server.disc());
-        each(&|server| server.name());
+        each(&|server| server.name(self.line_in_disc(server.server)));
         each(&|server| self.write_label(brush, self.layout.position_of(server.id())));
         let tallies = self.tallies();
         each(&|server| server.insignia(tallies[self.layout.position_of(server.id())]));

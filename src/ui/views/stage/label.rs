@@ -1,4 +1,5 @@
-//! The words beside a server: its role, its term, and whatever else is special about it. They open its menu.
+//! The words of a server: its term in the disc, and next to the disc its role and whatever else is special about it. The
+//! words next to the disc open its menu.
 
 use flotilla_app::session::view::{FlightContent, RoleView, Scene, SceneServer};
 use flotilla_raft::{NodeId, NodeSet, Term};
@@ -8,7 +9,7 @@ use flotilla_text::i18n::{Lang, line_pieces, say, width_in_letters};
 use itertools::join;
 
 use super::frame::{Frame, side_number};
-use super::layout::FEW_SERVERS;
+use super::layout::{FEW_SERVERS, LabelPlace};
 use super::marks::Brush;
 use super::sizes::{LETTER_WIDTH, Sizes};
 use super::texts::SceneTexts;
@@ -69,9 +70,9 @@ pub(super) struct ServerLabel {
     lines: Vec<LabelLine>,
     /// Level with the first line, and as far from the seat as the disc's edge.
     start: Point,
-    /// `true` beneath the disc. There the notes form a second column.
-    is_beneath: bool,
-    /// 1 on the right of the disc, and -1 on its left.
+    /// Beneath the disc, further lines form a second column.
+    place: LabelPlace,
+    /// 1 if the words run from the start to the right, and -1 if to the left.
     side: f64,
     /// The width between the start and the stage's edge.
     room: f64,
@@ -79,6 +80,33 @@ pub(super) struct ServerLabel {
 }
 
 impl Frame<'_> {
+    /// The line under a server's name, and its font size. A small disc leaves the term to its label, or else shortens it.
+    pub fn line_in_disc(&self, server: &SceneServer) -> Option<(String, f64)> {
+        let sizes = self.layout.sizes;
+        let texts = SceneTexts::new(self.lang);
+        let term = server.shown_term(self.scene.hidden)?;
+
+        if let Some(size) = self.size_of_terms() {
+            // A newcomer first has to know what the discs are.
+            let is_first_sight = self.scene.is_untouched && term == Term::ZERO;
+            let line = if is_first_sight {
+                texts.server().to_owned()
+            } else {
+                texts.term(term)
+            };
+            return Some((line, size));
+        }
+        let has_room = !sizes.has_labels && sizes.unit > 0.54;
+        has_room.then(|| (texts.short_term(term), sizes.text))
+    }
+
+    /// The font size at which every disc holds its term. `None` if one cannot.
+    fn size_of_terms(&self) -> Option<f64> {
+        let terms = self.scene.servers.iter().map(|server| server.node.term);
+        let longest = SceneTexts::new(self.lang).term(terms.max()?);
+        self.layout.sizes.in_disc(width_in_letters(&longest))
+    }
+
     /// Writes the label of the server at this position. A stage without room for labels has only a badge with the first note.
     pub fn write_label(&self, brush: Brush, position: usize) {
         let sizes = brush.sizes;
@@ -103,22 +131,28 @@ impl Frame<'_> {
         let sizes = layout.sizes;
         let server = &self.scene.servers[position];
         let seat = layout.seats[position];
-        let is_beneath = layout.has_label_beneath(seat);
-        let lines = self.lines(server, is_beneath);
+        let place = layout.label_place(seat);
+        let lines = self.lines(server, seat);
 
-        // Lines after the third go downwards. The stage's lower edge pushes them up.
         let middle = layout.label(seat);
         let line = LINE * sizes.text;
         let count = lines.len().max(1) as f64;
-        let top = middle.y - line / 2.0 * (count - 1.0).min(2.0);
-        let top = top.min(layout.size.1 - line * (count - 0.5));
-
-        let side = layout.side(seat);
-        let start = if is_beneath {
-            middle.moved(-side * sizes.label().0 / 2.0, -line / 2.0)
-        } else {
-            let radius = sizes.radius(self.motions.size(server));
-            Point::new(seat.x + side * radius, top)
+        let half = sizes.label().0 / 2.0;
+        let outwards = layout.side(seat);
+        let (start, side) = match place {
+            LabelPlace::Beneath => (middle.moved(-outwards * half, -line / 2.0), outwards),
+            // Further lines grow upwards, and the words run away from the stage's edge.
+            LabelPlace::Above => (
+                middle.moved(outwards * half, line * (1.5 - count)),
+                -outwards,
+            ),
+            // Lines after the third go downwards. The stage's lower edge pushes them up.
+            LabelPlace::Beside => {
+                let top = middle.y - line / 2.0 * (count - 1.0).min(2.0);
+                let top = top.min(layout.size.1 - line * (count - 0.5));
+                let radius = sizes.radius(self.motions.size(server));
+                (Point::new(seat.x + outwards * radius, top), outwards)
+            }
         };
         let room = if side < 0.0 {
             start.x
@@ -128,14 +162,15 @@ impl Frame<'_> {
         ServerLabel {
             lines,
             start,
-            is_beneath,
+            place,
             side,
             room,
             sizes,
         }
     }
 
-    fn lines(&self, server: &SceneServer, is_beneath: bool) -> Vec<LabelLine> {
+    fn lines(&self, server: &SceneServer, seat: Point) -> Vec<LabelLine> {
+        let is_beneath = self.layout.label_place(seat) == LabelPlace::Beneath;
         let texts = SceneTexts::new(self.lang);
         let hidden = self.scene.hidden;
         let role = self.motions.role(server);
@@ -150,7 +185,10 @@ impl Frame<'_> {
             };
             lines.push((texts.role(role).to_owned(), kind));
         }
-        if let Some(term) = server.shown_term(hidden) {
+        if let Some(term) = server.shown_term(hidden)
+            && !(self.scene.is_untouched && term == Term::ZERO)
+            && self.size_of_terms().is_none()
+        {
             lines.push((texts.term(term), LineKind::Term(term)));
         }
 
@@ -166,13 +204,12 @@ impl Frame<'_> {
         notes.extend(self.notes(server));
         if role == RoleView::Down && self.attention.offers_restart && self.attention.draft.is_none()
         {
-            let hint = (texts.how_to_restart().to_owned(), LineKind::Restart);
-            // In a second column, its lines would be read across the role.
-            if is_beneath {
-                lines.push(hint);
-            } else {
-                notes.push(hint);
-            }
+            notes.push((texts.how_to_restart().to_owned(), LineKind::Restart));
+        }
+        if is_beneath && lines.len() < COLUMN_LINES {
+            // The line under the role has the width of both columns. The hint would be read across the role in the second.
+            let hint = notes.pop_if(|(_, kind)| *kind == LineKind::Restart);
+            lines.extend(hint.or_else(|| (!notes.is_empty()).then(|| notes.remove(0))));
         }
 
         let sizes = self.layout.sizes;
@@ -182,7 +219,14 @@ impl Frame<'_> {
         } else {
             0.0
         };
-        let letters = ((sizes.label().0 / sizes.text - chevron) / LETTER_WIDTH).round() as usize;
+        let mut width = sizes.label().0;
+        if is_beneath {
+            // The second column ends at the stage's edge.
+            let middle = self.layout.label(seat).x;
+            let room = middle.min(self.layout.size.0 - middle) + width / 2.0;
+            width = width.min(room - first_column_width(&lines, sizes));
+        }
+        let letters = ((width / sizes.text - chevron) / LETTER_WIDTH).round() as usize;
         for (note, kind) in notes {
             lines.extend(wrapped(&note, letters).into_iter().map(|line| (line, kind)));
         }
@@ -263,40 +307,20 @@ impl ServerLabel {
     /// A second column with more than two lines grows upwards.
     fn line_start(&self, number: usize) -> Point {
         let line = LINE * self.sizes.text;
-        let first_column = self.first_column().count();
-        if !self.is_beneath || number < first_column {
+        if self.place != LabelPlace::Beneath || number < COLUMN_LINES {
             return self.start.moved(0.0, line * number as f64);
         }
 
-        let above = first_column.max(self.lines.len().saturating_sub(COLUMN_LINES));
+        let above = COLUMN_LINES.max(self.lines.len().saturating_sub(COLUMN_LINES));
         self.start.moved(
-            self.side * self.first_column_width(),
+            self.side * first_column_width(&self.lines, self.sizes),
             line * (number as f64 - above as f64),
         )
     }
 
-    fn first_column(&self) -> impl Iterator<Item = &LabelLine> {
-        self.lines.iter().take_while(|(_, kind)| {
-            matches!(
-                kind,
-                LineKind::Role | LineKind::Follower | LineKind::Term(_) | LineKind::Restart
-            )
-        })
-    }
-
-    /// It includes the chevron, and the gap before the second column.
-    fn first_column_width(&self) -> f64 {
-        let widths = self.first_column().map(|(text, kind)| {
-            let is_role = matches!(kind, LineKind::Role | LineKind::Follower);
-            let chevron = if is_role { CHEVRON } else { 0.0 };
-            LETTER_WIDTH * width_in_letters(text) as f64 + chevron
-        });
-        (widths.fold(0.0, f64::max) + 0.6) * self.sizes.text
-    }
-
     /// The gap before a line has room for an outline around the disc. It shrinks if the line would leave the stage.
     fn gap(&self, line: &str, has_chevron: bool) -> f64 {
-        if self.is_beneath {
+        if self.place != LabelPlace::Beside {
             return 0.0;
         }
         let chevron = if has_chevron { CHEVRON } else { 0.0 };
@@ -312,8 +336,8 @@ impl ServerLabel {
             .take_while(|(_, kind)| *kind != LineKind::Restart)
             .count();
 
-        // A single line is too low a target, so the box grows upwards.
-        if self.is_beneath {
+        // A single line is too low a target, so the box grows.
+        if self.place == LabelPlace::Beneath {
             let bottom = COLUMN_LINES as f64;
             if before_restart == count {
                 return (self.box_of(0.0, bottom), None);
@@ -322,7 +346,11 @@ impl ServerLabel {
         }
 
         let end = before_restart.max(1) as f64;
-        let menu = self.box_of((end - 2.0).min(0.0), end);
+        let menu = if count <= 1 && self.place == LabelPlace::Beside {
+            self.box_of(-0.5, 1.5)
+        } else {
+            self.box_of((end - 2.0).min(0.0), end)
+        };
         let restart = (before_restart < count).then(|| self.box_of(end, count as f64));
         (menu, restart)
     }
@@ -335,6 +363,16 @@ impl ServerLabel {
         let middle = self.start.moved(self.side * width / 2.0, down);
         (middle, width, line * (to - from))
     }
+}
+
+/// The width of the first column beneath a disc. It includes the chevron, and the gap before the second column.
+fn first_column_width(lines: &[LabelLine], sizes: Sizes) -> f64 {
+    let widths = lines.iter().take(COLUMN_LINES).map(|(text, kind)| {
+        let is_role = matches!(kind, LineKind::Role | LineKind::Follower);
+        let chevron = if is_role { CHEVRON } else { 0.0 };
+        LETTER_WIDTH * width_in_letters(text) as f64 + chevron
+    });
+    (widths.fold(0.0, f64::max) + 0.6) * sizes.text
 }
 
 /// The groups of a joint configuration in which the server votes.

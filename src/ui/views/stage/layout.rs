@@ -1,8 +1,9 @@
-//! The places on the stage. The servers sit on a ring with their labels outside it, and the client below it. Messages
-//! go straight from disc to disc, unless a third server is in the way.
+//! The places on the stage. The servers sit on a ring with their labels outside it. The lab's client sits at the left, and
+//! clients that reach every server below the ring. Messages go straight from disc to disc, unless a third server is in the way.
 
 use std::cell::OnceCell;
 use std::f64::consts::{PI, TAU};
+use std::iter::successors;
 
 use flotilla_app::session::view::{Banks, CLIENTS_MAX, Scene};
 use flotilla_raft::{NodeId, NodeSet};
@@ -14,8 +15,10 @@ use super::sizes::{ClientLook, Sizes};
 use super::stands::Stand;
 use crate::ui::widgets::point::Point;
 
-/// A larger stage is drawn at this size and magnified, so that lines and text grow with it.
+/// A larger stage without a given scale is drawn at this size and magnified, so that lines and text grow with it.
 const LARGEST: (f64, f64) = (760.0, 560.0);
+/// A stage of this width keeps a column free for the client's seat, which is so wide at text size 1.
+const SEAT_COLUMN: (f64, f64) = (620.0, 7.0);
 /// The ring stands about so far to the left, so that a river has room to bend towards the logs.
 const CHANNEL: f64 = 26.0;
 /// With the shared seat's line, a strip of this height at the foot of the stage holds the lab's marks and two lines of a remark.
@@ -35,6 +38,34 @@ const SWERVES: [f64; 7] = [0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6];
 
 /// The middle of a box, and its width and height.
 pub(super) type Area = (Point, (f64, f64));
+
+/// The room that a stage has, in pixels of the page.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct StageRoom {
+    pub size: (f64, f64),
+    /// The scale that it shares with the logs, or with the rest of a presentation.
+    pub scale: Option<f64>,
+    /// `false` on a phone, which has the marks and remarks of a free run outside the stage.
+    pub has_foot: bool,
+}
+
+impl From<(f64, f64)> for StageRoom {
+    fn from(size: (f64, f64)) -> Self {
+        Self {
+            size,
+            scale: None,
+            has_foot: true,
+        }
+    }
+}
+
+/// The side of its disc on which a label stands.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum LabelPlace {
+    Beside,
+    Above,
+    Beneath,
+}
 
 /// The curve between two seats.
 #[derive(Clone, Copy, Debug)]
@@ -70,37 +101,54 @@ pub(super) struct Layout {
 
 impl Layout {
     /// The rivers end in the `mouths`, if there is one for each.
-    pub fn of(scene: &Scene, size: (f64, f64), groups: &[NodeSet], mouths: &[Mouth]) -> Self {
-        let client = client_look(scene, size);
-        let foot = if scene.is_free && size.1 >= LOW {
+    pub fn of(scene: &Scene, room: StageRoom, groups: &[NodeSet], mouths: &[Mouth]) -> Self {
+        let (width, height) = room.size;
+        let foot = if scene.is_free && room.has_foot && height >= LOW {
             FOOT
         } else {
             0.0
         };
+        let above_foot = StageRoom {
+            size: (width, height - foot),
+            ..room
+        };
 
-        let mut layout = Self::largest(scene.servers.len(), client, (size.0, size.1 - foot));
+        let client = client_look(scene, room);
+        let mut layout = Self::largest(scene.servers.len(), client, scene.seats_client, above_foot);
         layout.size.1 += foot / layout.scale;
-        layout
-            .parted(groups, mouths)
-            .with_stands(scene.placed_clients().iter().map(|client| client.beside))
+
+        let mut layout = layout.parted(groups, mouths);
+        let mut places = scene.placed_clients().iter().map(|client| client.beside);
+        if is_client_seated(scene, groups) {
+            layout.seat_client(places.next());
+        }
+        layout.with_stands(places)
     }
 
-    /// Takes the largest sizes at which nothing touches.
-    pub fn largest(count: usize, client: ClientLook, (width, height): (f64, f64)) -> Self {
-        let scale = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
-        let size = (width / scale, height / scale);
-        let candidates =
-            Sizes::candidates().filter(|sizes| count <= FEW_SERVERS || !sizes.has_labels);
-        let mut layouts =
-            candidates.map(|sizes| Self::seated(count, size, Sizes { client, ..sizes }));
+    /// Takes the largest sizes at which nothing touches. It gives up some of the scale before it gives up the labels.
+    pub fn largest(count: usize, client: ClientLook, seats_client: bool, room: StageRoom) -> Self {
+        let (width, height) = room.size;
+        let at_scale = |scale: f64| {
+            let size = (width / scale, height / scale);
+            let mut layouts = Sizes::candidates(client)
+                .filter(|sizes| count <= FEW_SERVERS || !sizes.has_labels)
+                .map(|sizes| Self::seated(count, size, sizes, seats_client));
 
-        let mut layout = layouts.next().expect("there are sizes");
-        while layout.is_crowded()
-            && let Some(smaller) = layouts.next()
-        {
-            layout = smaller;
-        }
-        Self { scale, ..layout }
+            let mut layout = layouts.next().expect("there are sizes");
+            while layout.is_crowded()
+                && let Some(smaller) = layouts.next()
+            {
+                layout = smaller;
+            }
+            Self { scale, ..layout }
+        };
+
+        let own = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
+        let wished = room.scale.map_or(own, |scale| scale.max(own));
+        let smaller = successors(Some(wished), |scale| Some(scale - 0.1));
+        let mut layouts = smaller.take_while(|&scale| scale >= own).map(at_scale);
+        let labelled = layouts.find(|layout| layout.sizes.has_labels || count > FEW_SERVERS);
+        labelled.unwrap_or_else(|| at_scale(own))
     }
 
     /// Gives each server its seat. The groups do not change the sizes.
@@ -117,7 +165,7 @@ impl Layout {
     }
 
     /// Places the seats clockwise from the bottom.
-    fn seated(count: usize, size: (f64, f64), sizes: Sizes) -> Self {
+    fn seated(count: usize, size: (f64, f64), sizes: Sizes, seats_client: bool) -> Self {
         let radius = sizes.radius(1.0);
         let margin = (8.0 * sizes.unit).min(8.0);
         let edge = if matches!(sizes.client, ClientLook::Sign | ClientLook::Cards) {
@@ -149,9 +197,21 @@ impl Layout {
         } else {
             0.0
         };
-        let room = size.0 / 2.0 - radius - sizes.label().0 - margin - channel;
+        let column = if seats_client && size.0 >= SEAT_COLUMN.0 {
+            SEAT_COLUMN.1 * sizes.text
+        } else {
+            0.0
+        };
+        let label = if sizes.has_labels_above {
+            0.0
+        } else {
+            sizes.label().0
+        };
+        let room = (size.0 - column) / 2.0 - radius - label - margin - channel;
         let roundest = if count > FEW_SERVERS {
             1.15
+        } else if sizes.has_labels_above {
+            2.0
         } else {
             1.2 + 0.05 * count as f64
         };
@@ -159,11 +219,8 @@ impl Layout {
         let high = high.min(1.3 * wide);
 
         let spare = (room - wide * most(f64::sin)).clamp(0.0, CHANNEL);
-        let shift = if sizes.has_labels && count > 1 {
-            spare + channel
-        } else {
-            0.0
-        };
+        let is_centred = !sizes.has_labels || sizes.has_labels_above || count == 1;
+        let shift = if is_centred { 0.0 } else { spare + channel } - column / 2.0;
         let centre = Point::new(
             size.0 / 2.0 - shift,
             top.midpoint(bottom) + high * (above - below) / 2.0,
@@ -220,7 +277,7 @@ impl Layout {
         let count = self.seats.len();
         let radius = self.sizes.radius(0.0);
         let radii = match count {
-            ..=6 if self.sizes.unit > 0.8 => 4.3,
+            ..=6 if self.sizes.unit > 0.8 && !self.sizes.has_labels_above => 4.3,
             ..=FEW_SERVERS => 3.4,
             _ => 2.3,
         };
@@ -234,6 +291,26 @@ impl Layout {
         self.radii.0 < 0.0
             || self.size.1 < 4.0 * radius + self.sizes.pill().1
             || pairs.filter(|(one, other)| one != other).any(touches)
+            || self.sizes.has_labels_above && !self.are_labels_apart()
+    }
+
+    /// `true` if every label lies on the stage, and on no other label.
+    fn are_labels_apart(&self) -> bool {
+        let area = |&seat: &Point| (self.label(seat), self.sizes.label());
+        let labels = Vec::from_iter(self.seats.iter().map(area));
+        // The room of a label is a little wider than its words.
+        let slack = 0.7 * self.sizes.text;
+        labels.iter().enumerate().all(|(position, &label)| {
+            let mut earlier = labels[..position].iter();
+            let (middle, (width, height)) = label;
+            self.contains((middle, (width - slack, height - slack)))
+                && earlier.all(|&other| overlap(label, other) < slack)
+        })
+    }
+
+    pub fn contains(&self, (middle, size): Area) -> bool {
+        (size.0 / 2.0..self.size.0 - size.0 / 2.0).contains(&middle.x)
+            && (size.1 / 2.0..self.size.1 - size.1 / 2.0).contains(&middle.y)
     }
 
     /// Returns `true` if a message on the curve between two seats would touch a third.
@@ -264,25 +341,37 @@ impl Layout {
         }
     }
 
-    /// `true` for the two lowest seats, if their labels stand beneath them.
-    pub fn has_label_beneath(&self, seat: Point) -> bool {
+    /// On a narrow stage, the two lowest labels stand beneath their discs. The highest stay beside theirs.
+    pub fn label_place(&self, seat: Point) -> LabelPlace {
         let count = self.seats.len();
-        has_labels_beneath(count, self.sizes) && seat.y > self.on_ring(angle(0.5, count)).y - 1.0
+        let level = |seats: usize| self.on_ring(angle(seats as f64 + 0.5, count)).y;
+        if has_labels_beneath(count, self.sizes) && seat.y > level(0) - 1.0 {
+            LabelPlace::Beneath
+        } else if self.sizes.has_labels_above && seat.y > level(count / 2) + 1.0 {
+            LabelPlace::Above
+        } else {
+            LabelPlace::Beside
+        }
     }
 
     /// The middle of the room for a label.
     pub fn label(&self, seat: Point) -> Point {
-        if !self.has_label_beneath(seat) {
-            return self.beside(seat);
-        }
-
-        // It begins under the inner edge of the disc.
         let (width, height) = self.sizes.label();
         let radius = self.sizes.radius(1.0);
-        seat.moved(
-            self.side(seat) * (width / 2.0 - radius - 0.5 * self.sizes.text),
-            radius + height / 2.0,
-        )
+        match self.label_place(seat) {
+            LabelPlace::Beside => self.beside(seat),
+            // It begins under the inner edge of the disc.
+            LabelPlace::Beneath => seat.moved(
+                self.side(seat) * (width / 2.0 - radius - 0.5 * self.sizes.text),
+                radius + height / 2.0,
+            ),
+            // It leaves room for a star.
+            LabelPlace::Above => {
+                let edge = width / 2.0 + 4.0;
+                let above = radius + 8.0 * self.sizes.unit + height / 2.0;
+                Point::new(seat.x.min(self.size.0 - edge).max(edge), seat.y - above)
+            }
+        }
     }
 
     /// The middle of a label's room beside a disc. At the top and the bottom of the ring, it leans away from the neighbours.
@@ -297,11 +386,13 @@ impl Layout {
         let text = self.sizes.text;
         let (width, height) = self.sizes.label();
         let label = self.label(seat);
-        if self.has_label_beneath(seat) {
-            let middle = label.moved(self.side(seat) * width / 2.0, 0.0);
-            (middle, (2.0 * width, height))
-        } else {
-            (label.moved(0.0, 0.6 * text), (width, 5.0 * text))
+        match self.label_place(seat) {
+            LabelPlace::Beside => (label.moved(0.0, 0.6 * text), (width, 5.0 * text)),
+            LabelPlace::Above => (label.moved(0.0, -0.6 * text), (width, 4.0 * text)),
+            LabelPlace::Beneath => {
+                let middle = label.moved(self.side(seat) * width / 2.0, 0.0);
+                (middle, (2.0 * width, height))
+            }
         }
     }
 
@@ -327,7 +418,7 @@ impl Layout {
         let index = self
             .stands
             .iter()
-            .position(|stand| stand.beside == server)?;
+            .position(|stand| stand.beside == Some(server))?;
         Some(self.seats.len() + 1 + index)
     }
 
@@ -437,7 +528,8 @@ impl Layout {
     }
 }
 
-pub(super) fn client_look(scene: &Scene, (width, height): (f64, f64)) -> ClientLook {
+pub(super) fn client_look(scene: &Scene, room: StageRoom) -> ClientLook {
+    let (width, height) = room.size;
     let client = scene.client.as_ref();
     let Some(client) = client.filter(|_| !scene.hidden.has(PicturePart::Client)) else {
         return ClientLook::Hidden;
@@ -452,13 +544,18 @@ pub(super) fn client_look(scene: &Scene, (width, height): (f64, f64)) -> ClientL
     // The shared seat and the buttons *Time out* stand where the lowest labels would go.
     let is_foot_free =
         !client.has_seat && !scene.servers.iter().any(|server| server.offers_timeout);
-    if scene.is_free && is_foot_free && width < PHONE_WIDTH {
+    if scene.is_free && is_foot_free && width < PHONE_WIDTH * room.scale.unwrap_or(1.0) {
         ClientLook::Cards
     } else if scene.is_free || !client.has_seat {
         ClientLook::Sign
     } else {
         ClientLook::TwoLines
     }
+}
+
+/// The lab's first client keeps its seat while all links are alike. After a cut, it stands on the bank of its server.
+pub(super) fn is_client_seated(scene: &Scene, groups: &[NodeSet]) -> bool {
+    scene.seats_client && scene.client.is_some() && groups.len() <= 1 && scene.cuts.is_empty()
 }
 
 /// Two servers sit side by side, and have room below them for clients.
@@ -548,33 +645,33 @@ mod tests {
             for (count, client) in
                 (1..=FEW_SERVERS).flat_map(|count| looks.map(|look| (count, look)))
             {
-                let layout = Layout::largest(count, client, stage);
+                let layout = Layout::largest(count, client, false, stage.into());
                 assert!(!layout.is_crowded(), "{count} on {stage:?}");
                 assert!(layout.sizes.has_commands(), "{count} on {stage:?}");
             }
         }
-        assert!(!Layout::largest(64, ClientLook::TwoLines, STAGES[3]).is_crowded());
+        assert!(!Layout::largest(64, ClientLook::TwoLines, false, STAGES[3].into()).is_crowded());
     }
 
     #[test]
     fn servers_have_labels_on_a_laptop_and_a_phone() {
         for (count, stage) in [(5, STAGES[5]), (9, STAGES[5]), (5, STAGES[1])] {
             assert!(
-                Layout::largest(count, ClientLook::TwoLines, stage)
+                Layout::largest(count, ClientLook::TwoLines, false, stage.into())
                     .sizes
                     .has_labels,
                 "{count} on {stage:?}"
             );
         }
         assert!(
-            Layout::largest(5, ClientLook::TwoLines, STAGES[5])
+            Layout::largest(5, ClientLook::TwoLines, false, STAGES[5].into())
                 .sizes
                 .unit
                 > 0.89
         );
         // The ring of a phone of 390 × 664 is lowest while there are two leaders.
         assert!(
-            Layout::largest(5, ClientLook::Sign, (374.0, 191.0))
+            Layout::largest(5, ClientLook::Sign, false, (374.0, 191.0).into())
                 .sizes
                 .has_labels
         );
@@ -588,7 +685,8 @@ mod tests {
                     (first..first + size).map(|seat| NodeId::from_index(seat % count)),
                 );
                 let groups = [side, NodeSet::first(count).difference(side)];
-                let layout = Layout::largest(count, ClientLook::Sign, stage).parted(&groups, &[]);
+                let layout = Layout::largest(count, ClientLook::Sign, false, stage.into())
+                    .parted(&groups, &[]);
 
                 let mut water = layout.rivers.courses.iter().flatten();
                 let is_clear =
@@ -612,8 +710,8 @@ mod tests {
                 width: 24.0,
             };
             let mouths = Vec::from_iter((1..groups.len()).map(mouth));
-            let layout =
-                Layout::largest(count, ClientLook::TwoLines, stage).parted(&groups, &mouths);
+            let layout = Layout::largest(count, ClientLook::TwoLines, false, stage.into())
+                .parted(&groups, &mouths);
             let case = format!("{groups:?} on {stage:?}");
             assert_eq!(layout.rivers.courses.len(), mouths.len(), "{case}");
             for (course, mouth) in layout.rivers.courses.iter().zip(&mouths) {

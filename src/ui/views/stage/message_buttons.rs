@@ -141,8 +141,7 @@ impl Frame<'_> {
                 && (!has_quick || are_apart((place, size), quick))
         };
 
-        (size.0 / 2.0..layout.size.0 - size.0 / 2.0).contains(&place.x)
-            && (size.1 / 2.0..layout.size.1 - size.1 / 2.0).contains(&place.y)
+        layout.contains((place, size))
             && (sizes.client == ClientLook::Hidden
                 || are_apart((place, size), (layout.client, sizes.pill())))
             && self.scene.servers.iter().zip(&layout.seats).all(is_off)

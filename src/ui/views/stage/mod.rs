@@ -38,6 +38,7 @@ mod still;
 mod tally;
 mod target;
 pub(crate) mod texts;
+mod timer_note;
 mod unsent;
 
 pub(crate) use cover::{CoverImage, use_cover};
@@ -53,6 +54,7 @@ pub(crate) use gestures::PRESENTED_SERVER;
 use gestures::{Gestures, HeldPointer, server_of};
 pub(crate) use harm::harm_picture;
 pub(crate) use headline::{entry_chip, headline};
+use layout::StageRoom;
 use marks::Brush;
 use player::{MENU_BUTTON, MenuOpener, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip};
 use river::Mouth;
@@ -66,7 +68,9 @@ use yew::prelude::*;
 use crate::ui::texts::cluster::node_name;
 use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{CLUSTER, FrameRequest, use_frames, use_kept_focus, use_size};
+use crate::ui::widgets::hooks::{
+    CLUSTER, FrameRequest, use_deck_share, use_frames, use_kept_focus, use_size,
+};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::picture::use_drawn_again;
@@ -117,9 +121,9 @@ pub(crate) struct StageCanvasProps {
     /// Renders the card of the client beside a server. Without it, the clients take no presses.
     #[prop_or_default]
     pub client_card: Option<Callback<NodeId, Html>>,
-    /// `true` if the first press on a client only chooses it, and the second opens its card.
+    /// `true` in the lab of a phone. The first press on a client then only chooses it, and the second opens its card.
     #[prop_or_default]
-    pub chooses_first: bool,
+    pub has_phone_frame: bool,
     /// The message that stands in the table of logs.
     #[prop_or_default]
     pub message_in_table: Option<u64>,
@@ -142,9 +146,16 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     let size = use_size(&root);
     let reduced_motion = use_reduced_motion();
 
+    let presented = (theme.figure > 1.0).then_some(theme.figure);
+    let scale = use_deck_share().map(|share| share.scale).or(presented);
+
     let setting = size.map(|size| PlayerInputs {
         session: props.session.clone(),
-        size,
+        room: StageRoom {
+            size,
+            scale,
+            has_foot: !props.has_phone_frame,
+        },
         theme,
         lang,
         reduced_motion,
@@ -186,6 +197,16 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     };
 
     let is_right = |middle: Point| size.is_some_and(|(width, _)| middle.x > width / 2.0);
+    let stands = overlay
+        .placed
+        .iter()
+        .map(|&(client, (middle, width, height))| {
+            let style = place(middle, width, height);
+            match client {
+                Some(client) => client_button(&client, style, is_right(middle), props, lang),
+                None => client_before_request(style, lang),
+            }
+        });
     let class = classes!(
         "stage-sheet",
         overlay.is_of_knowledge.then_some("of-knowledge"),
@@ -204,8 +225,9 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
             </div>
             <div>{ for overlay.messages.iter().map(|message| message.view(&props.on_press, lang)) }</div>
             <div>
-                { for overlay.placed.iter().map(|(client, middle, width, height)| client_button(client, place(*middle, *width, *height), is_right(*middle), props, lang)) }
+                { for stands }
             </div>
+            { overlay.timer_note.map(|note| note.view(lang)) }
             if let Some((middle, width, height, text)) = &overlay.client {
                 <div class="stage-client" role="img" aria-label={text.clone()} data-term="proxy" style={place(*middle, *width, *height)} />
             }
@@ -330,6 +352,12 @@ fn menu_opener(
     }
 }
 
+fn client_before_request(style: String, lang: Lang) -> Html {
+    let texts = SceneTexts::new(lang);
+    let label = labelled(texts.client(), texts.is_you(), lang);
+    html! { <div key="seat" class="stage-client" role="img" aria-label={label} {style} /> }
+}
+
 fn client_button(
     client: &ClientView,
     style: String,
@@ -350,7 +378,7 @@ fn client_button(
         Press::Client(beside)
     });
     // The press then reaches only the handler above, which chooses the client.
-    let instead = (props.chooses_first && !client.is_chosen).then(Callback::noop);
+    let instead = (props.has_phone_frame && !client.is_chosen).then(Callback::noop);
     html! {
         <div key={beside.index()} class={classes!("stage-stand", is_right.then_some("is-right"))} {style} {onclick} onpointermove={|event: PointerEvent| event.stop_propagation()}>
             <Dropdown id={format!("client-{}", client.letter)} label={texts.name(client)} panel={card.reform(move |()| beside)} {instead}>{ "" }</Dropdown>

@@ -4,19 +4,22 @@
 use std::rc::Rc;
 
 use flotilla_app::session::Session;
-use flotilla_app::session::view::{ClientView, NodeView, Scene, SceneClient};
-use flotilla_raft::{NodeId, NodeSet};
+use flotilla_app::session::view::{
+    ClientView, NodeView, RoleView, Scene, SceneClient, SceneServer,
+};
+use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, labelled, paragraph, say};
 use web_sys::HtmlCanvasElement;
 
 use super::frame::{Attention, Frame};
 use super::label::LabelBox;
-use super::layout::{FEW_SERVERS, Layout, client_look};
+use super::layout::{FEW_SERVERS, Layout, StageRoom, client_look, is_client_seated};
 use super::message_buttons::MessageButton;
 use super::motion::Motions;
 use super::river::Mouth;
 use super::target::HitTarget;
 use super::texts::{SceneTexts, client_lines};
+use super::timer_note::TimerNote;
 use crate::ui::widgets::hooks::FrameRequest;
 use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::point::Point;
@@ -34,7 +37,7 @@ const QUICK_BUTTON: f64 = 84.0;
 #[derive(Clone, PartialEq)]
 pub(super) struct PlayerInputs {
     pub session: Session,
-    pub size: (f64, f64),
+    pub room: StageRoom,
     pub theme: Rc<Theme>,
     pub lang: Lang,
     pub reduced_motion: bool,
@@ -66,8 +69,9 @@ pub(super) struct Overlay {
     pub messages: Vec<MessageButton>,
     /// The pill's middle, width, height and text.
     pub client: Option<(Point, f64, f64, String)>,
-    /// Each of the lab's clients, with the middle, width and height of its stand.
-    pub placed: Vec<(ClientView, Point, f64, f64)>,
+    /// Each stand with its client. The seat has none before the first request.
+    pub placed: Vec<(Option<ClientView>, LabelBox)>,
+    pub timer_note: Option<TimerNote>,
     pub tip: Option<StageTip>,
     pub is_pointing: bool,
     pub is_of_knowledge: bool,
@@ -157,7 +161,7 @@ impl StagePlayer {
             (servers, scene.viewer, scene.hidden, scene.is_free)
         };
         let before = before.filter(|before| {
-            before.setting.size == setting.size && shape(&before.scene) == shape(&scene)
+            before.setting.room == setting.room && shape(&before.scene) == shape(&scene)
         });
         let has_jumped = before
             .as_ref()
@@ -175,14 +179,15 @@ impl StagePlayer {
 
         let clients = |scene: &Scene| {
             let places = Vec::from_iter(scene.placed_clients().iter().map(|client| client.beside));
-            (places, client_look(scene, setting.size))
+            let is_seated = is_client_seated(scene, &groups);
+            (places, is_seated, client_look(scene, setting.room))
         };
         let layout = before
             .filter(|before| clients(&before.scene) == clients(&scene))
             .filter(|before| before.groups == groups && before.mouths == mouths)
             .map(|before| before.layout);
         let mut layout =
-            layout.unwrap_or_else(|| Layout::of(&scene, setting.size, &groups, &mouths));
+            layout.unwrap_or_else(|| Layout::of(&scene, setting.room, &groups, &mouths));
         layout.rivers.is_preview = setting.attention.draft.is_some();
 
         let mut shown = Shown {
@@ -231,7 +236,7 @@ impl StagePlayer {
         let moved = dragging.or_else(|| self.motions.gliding(layout));
         let frame = shown.frame(moved.as_ref().unwrap_or(layout), &self.motions, &attention);
 
-        let ctx = canvas_context(canvas, setting.size.0, setting.size.1)?;
+        let ctx = canvas_context(canvas, setting.room.size.0, setting.room.size.1)?;
         ctx.scale(layout.scale, layout.scale).ok()?;
         ctx.clear_rect(0.0, 0.0, layout.size.0, layout.size.1);
         frame.draw(&Pen::new(&ctx, &setting.theme));
@@ -248,6 +253,7 @@ impl StagePlayer {
                 .filter(|client| client.has_seat)
                 .map(|client| shown.client_pill(client)),
             placed: shown.placed_clients(),
+            timer_note: shown.timer_note(),
             tip,
             is_of_knowledge: scene.viewer.is_some(),
             is_pointing: target.is_some_and(|target| !matches!(target, HitTarget::Sign(_))),
@@ -263,7 +269,7 @@ impl StagePlayer {
 
         let (anchor, opens_down) = match *target {
             HitTarget::Server(id) => shown.beside(id)?,
-            _ => (self.mouse?, self.mouse?.y < shown.setting.size.1 / 2.0),
+            _ => (self.mouse?, self.mouse?.y < shown.setting.room.size.1 / 2.0),
         };
         Some(StageTip {
             text: frame.explain(target)?,
@@ -413,17 +419,28 @@ impl Shown {
         )
     }
 
-    fn placed_clients(&self) -> Vec<(ClientView, Point, f64, f64)> {
+    fn placed_clients(&self) -> Vec<(Option<ClientView>, LabelBox)> {
         let scale = self.layout.scale;
-        let pairs = self.scene.placed_clients().iter().zip(&self.layout.stands);
-        Vec::from_iter(pairs.map(|(&client, stand)| {
-            (
-                client,
-                stand.middle.times(scale),
-                stand.size.0 * scale,
-                stand.size.1 * scale,
-            )
-        }))
+        let mut clients = self.scene.placed_clients().iter().copied();
+        let stands = self.layout.stands.iter().map(|stand| {
+            let (width, height) = stand.size;
+            let area = (stand.middle.times(scale), width * scale, height * scale);
+            (clients.next(), area)
+        });
+        stands.collect()
+    }
+
+    fn timer_note(&self) -> Option<TimerNote> {
+        let servers = &self.scene.servers;
+        let has_timers = servers.iter().any(|server| server.timer.is_some());
+        if !self.scene.is_untouched || !has_timers || self.groups.len() > 1 {
+            return None;
+        }
+
+        let is_waiting = |server: &SceneServer| {
+            server.node.role == RoleView::Follower && server.node.term == Term::ZERO
+        };
+        TimerNote::of(&self.layout, servers.iter().all(is_waiting))
     }
 
     fn buttons(&self, attention: &Attention) -> Vec<ServerButton> {

@@ -43,6 +43,7 @@ pub(super) fn draw(pen: &Pen, setting: &PlayerInputs) {
 
     let mut scene = session.scene_with_decision();
     scene.lost.clear();
+    scene.is_untouched = false;
     scene.spotlight = Default::default();
 
     let (width, height) = SIZE;
@@ -84,7 +85,7 @@ fn belief_and_ring(pen: &Pen, belief: &str, scene: &Scene, lang: Lang) {
 }
 
 fn ring(pen: &Pen, scene: &Scene, rivers: &[Mouth], lang: Lang) {
-    let layout = Layout::of(scene, RING, &scene.groups, rivers);
+    let layout = Layout::of(scene, RING.into(), &scene.groups, rivers);
     pen.transformed(Point::default(), 0.0, &|| {
         pen.clip_to(RING);
         pen.magnify(layout.scale);

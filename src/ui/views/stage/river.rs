@@ -226,7 +226,7 @@ fn beyond_labels(layout: &Layout, gap: f64) -> Point {
     let half = TAU / 2.0 / layout.seats.len() as f64;
     let [one, other] = [gap - half, gap + half].map(|angle| layout.on_ring(angle));
     let side = layout.side(one);
-    if !layout.sizes.has_labels || side != layout.side(other) {
+    if !layout.sizes.has_labels || layout.sizes.has_labels_above || side != layout.side(other) {
         return layout.on_ring(gap);
     }
 

@@ -1,7 +1,7 @@
-//! Draws one server: a disc in the colour of its term, with its timer, and its star or its votes.
+//! Draws one server: a disc in the colour of its term, with its name and its timer, and its star or its votes.
 
 use flotilla_app::session::view::{KnownFact, Label, Quorums, RoleView, SceneServer};
-use flotilla_raft::NodeId;
+use flotilla_raft::{NodeId, Term};
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_text::i18n::Lang;
 
@@ -82,6 +82,8 @@ impl ServerBrush<'_> {
 
         let tint = |role, term| match role {
             RoleView::Down | RoleView::Outside => &theme.paper,
+            // Grey would look like a server that is switched off.
+            _ if term == Term::ZERO => &theme.panel,
             _ => theme.tint(term),
         };
         let disc = pen.circle(
@@ -102,7 +104,10 @@ impl ServerBrush<'_> {
             _ if self.hidden.has(PicturePart::Timers) => {
                 _ = disc.stroke(theme.line(node.term), 1.5)
             }
-            _ => self.timer(inner + sizes.ring() / 2.0),
+            _ => {
+                disc.stroke(self.brush.colour(node.term), 1.0);
+                self.timer(inner + sizes.ring() / 2.0);
+            }
         }
 
         pen.faint(size, &|| {
@@ -127,38 +132,36 @@ impl ServerBrush<'_> {
         });
         if rest > 0.004 {
             let arc = pen.arc(self.centre, radius, 0.0, rest);
-            arc.stroke(self.brush.colour(self.server.node.term), sizes.ring());
+            let colour = match self.server.node.term {
+                Term::ZERO => &pen.theme.accent,
+                term => pen.theme.deep(term),
+            };
+            arc.stroke(colour, sizes.ring());
         }
     }
 
-    /// Writes the name. A disc without a label also has its term, if there is room.
-    pub fn name(&self) {
+    /// Writes the name, and under it the `line` in its font size.
+    pub fn name(&self, line: Option<(String, f64)>) {
         let Brush { pen, sizes } = self.brush;
-        let ink = match self.server.node.role {
-            RoleView::Down | RoleView::Outside | RoleView::Unseen => &pen.theme.muted,
-            _ if self.motions.size(self.server) > 0.5 => ON_TERM,
-            _ => &pen.theme.ink,
+        let node = &self.server.node;
+        let (ink, line_ink) = match node.role {
+            RoleView::Down | RoleView::Outside | RoleView::Unseen => {
+                (&*pen.theme.muted, &*pen.theme.muted)
+            }
+            _ if self.motions.size(self.server) > 0.5 => (ON_TERM, ON_TERM),
+            _ => (&*pen.theme.ink, pen.theme.deep(node.term)),
         };
 
         let widest = 1.4 * sizes.radius(0.0) / (0.62 * self.server.name.chars().count() as f64);
-        let size = (20.0 * sizes.unit).max(13.0).min(widest);
-        let has_room = !sizes.has_labels && sizes.unit > 0.54;
-        let term = self.server.shown_term(self.hidden).filter(|_| has_room);
-
-        let at = self
-            .centre
-            .moved(0.0, -0.45 * sizes.text * f64::from(term.is_some()));
+        let size = sizes.name().min(widest);
+        let raised = line.as_ref().map_or(0.0, |(_, size)| 0.55 * size);
         if size >= 7.0 {
+            let at = self.centre.moved(0.0, -raised);
             pen.write(&self.server.name, at, Font::Bold(size), ink);
         }
-        if let Some(term) = term {
-            let text = SceneTexts::new(self.lang).short_term(term);
-            pen.write(
-                &text,
-                at.moved(0.0, (size + sizes.text) / 2.0 - 1.0),
-                Font::Plain(sizes.text),
-                ink,
-            );
+        if let Some((line, line_size)) = line {
+            let at = self.centre.moved(0.0, 0.55 * size);
+            pen.write(&line, at, Font::Plain(line_size), line_ink);
         }
     }
 

@@ -48,8 +48,10 @@ pub(crate) struct Sizes {
     /// Width and height of a usual entry.
     pub chip: (f64, f64),
     pub chip_text: ChipText,
-    /// `true` if role and term stand beside each disc.
+    /// `true` if its role stands next to each disc.
     pub has_labels: bool,
+    /// `true` if the labels at the sides of the ring stand above their discs, which leaves a narrow stage its width.
+    pub has_labels_above: bool,
     pub client: ClientLook,
 }
 
@@ -74,21 +76,32 @@ impl Sizes {
             chip: (24.0 * unit, 18.0 * unit),
             chip_text: ChipText::Nothing,
             has_labels: false,
+            has_labels_above: false,
             client: ClientLook::TwoLines,
         }
     }
 
     /// Returns all sizes that the stage may have, the best first.
-    pub fn candidates() -> impl Iterator<Item = Self> {
+    pub fn candidates(client: ClientLook) -> impl Iterator<Item = Self> {
         let units = |from: u32, to: u32| (to..=from).rev().map(|steps| f64::from(steps) * 0.05);
         let unlabelled = |unit| Self {
             has_labels: false,
             ..Self::with_text(unit)
         };
-        let labelled = units(28, 11).map(Self::with_text);
-        labelled
+        let labelled = move |unit| {
+            let beside = Self::with_text(unit);
+            let above = (client == ClientLook::Cards).then_some(Self {
+                has_labels_above: true,
+                ..beside
+            });
+            above.into_iter().chain([beside])
+        };
+
+        units(28, 11)
+            .flat_map(labelled)
             .chain(units(16, 8).map(unlabelled))
             .chain(units(7, 2).map(Self::without_text))
+            .map(move |sizes| Self { client, ..sizes })
     }
 
     /// Returns these sizes with a chip that is as wide as so many letters, within the limit.
@@ -210,12 +223,27 @@ impl Sizes {
 
     /// The radius of a disc with its timer or halo. `size` is 0 for a follower and 1 for a leader.
     pub fn radius(&self, size: f64) -> f64 {
-        (35.0 + 7.0 * size) * self.unit
+        (35.0 + 5.0 * size) * self.unit
     }
 
     /// The width of the election timer's ring, and of a leader's halo.
     pub fn ring(&self) -> f64 {
-        (5.0 * self.unit).max(2.0)
+        (4.0 * self.unit).max(2.0)
+    }
+
+    /// The font size of a server's name.
+    pub fn name(&self) -> f64 {
+        (19.0 * self.unit).max(13.0)
+    }
+
+    /// The font size of a line of so many letters under the name. `None` if a follower's disc has no room for it.
+    pub fn in_disc(&self, letters: usize) -> Option<f64> {
+        let inner = self.radius(0.0) - self.ring();
+        let fits = |size: &f64| {
+            let half = LETTER_WIDTH * size * letters as f64 / 2.0;
+            half.hypot(0.55 * self.name() + 0.35 * size) <= inner
+        };
+        [self.text, TEXT_MIN].into_iter().find(fits)
     }
 
     /// The room for the words beside a disc, with the gap before them.

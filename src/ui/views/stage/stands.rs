@@ -1,10 +1,11 @@
-//! Finds a stand for each of the lab's clients: a place near its server, on its bank, that covers nothing.
+//! Finds a stand for each of the lab's clients that covers nothing: the seat at the left, or a place near its server, on its bank.
 
 use std::f64::consts::TAU;
 
 use flotilla_raft::NodeId;
+use itertools::iproduct;
 
-use super::layout::{Curve, Layout, PHONE_WIDTH, box_distance, overlap};
+use super::layout::{Curve, Layout, PHONE_WIDTH, angle, box_distance, overlap};
 use super::player::MENU_BUTTON;
 use super::river::{self, Rivers};
 use super::sizes::{ClientLook, Sizes};
@@ -13,6 +14,9 @@ use crate::ui::widgets::point::Point;
 /// The search tries so many directions around the server, each at so many distances.
 const DIRECTIONS: u32 = 36;
 const DISTANCES: u32 = 12;
+/// The search for the seat tries so many columns and rows in the left third of the stage. It spares the upper
+/// quarter, where a note or a button may stand.
+const SEAT_GRID: (u32, u32) = (12, 32);
 /// The cards of a phone are so much narrower and lower, at text size 1.
 const TIGHTER: f64 = 0.4;
 /// The cost of a stand counts in pixels from its best distance. These are the costs of a pixel that covers something, of a
@@ -27,7 +31,8 @@ const AMONG_MESSAGES: f64 = 1.25 * StandForm::Name.cost();
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Stand {
-    pub beside: NodeId,
+    /// `None` for the seat before the first request, which gives the client its server.
+    pub beside: Option<NodeId>,
     /// The middle of the card.
     pub middle: Point,
     pub size: (f64, f64),
@@ -37,6 +42,10 @@ pub(super) struct Stand {
 /// The room that a stand has for the client's name and its belief.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum StandForm {
+    /// A laptop stands above the words, in place of a card.
+    Body,
+    /// The same with the belief in two lines.
+    NarrowBody,
     Wide,
     /// The belief takes two lines.
     Tall,
@@ -47,11 +56,14 @@ pub(super) enum StandForm {
 }
 
 impl StandForm {
-    const ALL: [Self; 4] = [Self::Wide, Self::Tall, Self::Name, Self::Letter];
+    const BODIES: [Self; 2] = [Self::Body, Self::NarrowBody];
+    const CARDS: [Self; 4] = [Self::Wide, Self::Tall, Self::Name, Self::Letter];
 
     /// The width and the height, at text size 1.
     const fn size(self) -> (f64, f64) {
         match self {
+            Self::Body => (8.8, 6.2),
+            Self::NarrowBody => (5.4, 5.9),
             Self::Wide => (8.8, 3.3),
             Self::Tall => (5.4, 4.4),
             Self::Name => (5.4, 2.2),
@@ -62,16 +74,18 @@ impl StandForm {
     /// A form that says less counts as so much distance, at text size 1.
     const fn cost(self) -> f64 {
         match self {
-            Self::Wide => 0.0,
-            Self::Tall => 4.0,
-            Self::Name => 120.0,
-            Self::Letter => 200.0,
+            Self::Body => 0.0,
+            Self::NarrowBody => 6.0,
+            Self::Wide => 16.0,
+            Self::Tall => 20.0,
+            Self::Name => 136.0,
+            Self::Letter => 216.0,
         }
     }
 }
 
 impl Stand {
-    fn new(beside: NodeId, middle: Point, form: StandForm, sizes: Sizes) -> Self {
+    fn new(beside: Option<NodeId>, middle: Point, form: StandForm, sizes: Sizes) -> Self {
         let (width, height) = form.size();
         let tightening = if sizes.client == ClientLook::Cards {
             TIGHTER
@@ -100,6 +114,36 @@ impl Stand {
 }
 
 impl Layout {
+    /// The seat lies at the left, level with a gap of the ring, so that requests pass between two servers. It depends on no
+    /// server, so the client stays there when the leader changes.
+    pub fn seat_client(&mut self, beside: Option<NodeId>) {
+        let text = self.sizes.text;
+        let count = self.seats.len();
+        let gap = self.on_ring(angle((count as f64 / 4.0).round(), count));
+        let best = Point::new(6.0 * text, gap.y);
+
+        let mut stands = Vec::new();
+        for (column, row) in iproduct!(0..SEAT_GRID.0, SEAT_GRID.1 * 3 / 8..=SEAT_GRID.1) {
+            let middle = Point::new(
+                self.size.0 / 3.0 * f64::from(column) / f64::from(SEAT_GRID.0),
+                self.size.1 * f64::from(row) / f64::from(SEAT_GRID.1),
+            );
+            for form in StandForm::BODIES.into_iter().chain(StandForm::CARDS) {
+                let stand = self.within_stage(Stand::new(beside, middle, form, self.sizes));
+                let cost = stand.middle.distance(best)
+                    + text * form.cost()
+                    + AMONG_MESSAGES * text * f64::from(self.outwardness(stand.middle) < 0.9)
+                    + OVERLAP * self.covered(&stand);
+                stands.push((cost, stand));
+            }
+        }
+
+        let cheapest = stands
+            .into_iter()
+            .min_by(|one, other| one.0.total_cmp(&other.0));
+        self.stands.extend(cheapest.map(|(_, stand)| stand));
+    }
+
     /// An earlier client keeps its stand when a later one comes.
     pub fn with_stands(mut self, places: impl Iterator<Item = NodeId>) -> Self {
         for beside in places {
@@ -138,12 +182,12 @@ impl Layout {
         let mut stands = Vec::new();
         for direction in 0..DIRECTIONS {
             for distance in 0..DISTANCES {
-                let angle = TAU * f64::from(direction) / f64::from(DIRECTIONS);
+                let turn = TAU * f64::from(direction) / f64::from(DIRECTIONS);
                 let length = self.sizes.radius(1.0) + (2.0 + 0.8 * f64::from(distance)) * text;
-                for form in StandForm::ALL {
+                for form in StandForm::CARDS {
                     let stand = self.within_stage(Stand::new(
-                        beside,
-                        seat.polar(angle, length),
+                        Some(beside),
+                        seat.polar(turn, length),
                         form,
                         self.sizes,
                     ));
@@ -196,7 +240,7 @@ impl Layout {
             .map(|&other| stand.middle.distance(other))
             .fold(f64::MAX, f64::min);
         let half_way = seat.towards(stand.middle, 0.6);
-        let is_behind_label = self.label_distance(self.position_of(stand.beside), half_way) == 0.0;
+        let is_behind_label = box_distance(half_way, self.label(seat), self.sizes.label()) == 0.0;
 
         (gap - 3.0 * text).abs()
             + 2.0 * (1.3 * length - to_other).max(0.0)
@@ -276,7 +320,7 @@ mod tests {
         for stage in [(460.0, 404.0), (660.0, 404.0), (374.0, 215.0)] {
             let top = NodeId::from_index(0);
             let alone = NodeSet::from_iter([top]);
-            let layout = Layout::largest(5, ClientLook::Sign, stage)
+            let layout = Layout::largest(5, ClientLook::Sign, false, stage.into())
                 .parted(&[alone, NodeSet::first(5).difference(alone)], &[])
                 .with_stands([top].into_iter());
 
@@ -292,7 +336,7 @@ mod tests {
     fn client_cards_on_a_phone_have_room_for_the_belief() {
         for stage in [(374.0, 197.0), (374.0, 190.0), (344.0, 190.0)] {
             for server in (0..5).map(NodeId::from_index) {
-                let layout = Layout::largest(5, ClientLook::Cards, stage)
+                let layout = Layout::largest(5, ClientLook::Cards, false, stage.into())
                     .parted(&[NodeSet::first(5)], &[])
                     .with_stands([server].into_iter());
 
@@ -316,14 +360,14 @@ mod tests {
                 let server = |offset| NodeId::from_index((first + offset) % count);
                 let minority = NodeSet::from_iter((0..count / 2).map(server));
                 let groups = [minority, NodeSet::first(count).difference(minority)];
-                let layout = Layout::largest(count, ClientLook::Sign, stage)
+                let layout = Layout::largest(count, ClientLook::Sign, false, stage.into())
                     .parted(&groups, &[])
                     .with_stands([server(0), server(count - 1)].into_iter());
 
                 assert_eq!(layout.stands.len(), 2);
                 for stand in &layout.stands {
                     let case = format!("{stand:?} of {count} on {stage:?}");
-                    let own = layout.seats[layout.position_of(stand.beside)];
+                    let own = layout.seats[layout.position_of(stand.beside.unwrap())];
                     assert!(!is_across(stand, own, &layout.rivers), "{case}");
                     for &seat in &layout.seats {
                         assert!(stand.distance(seat) >= layout.sizes.radius(1.0), "{case}");

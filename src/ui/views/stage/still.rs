@@ -124,7 +124,7 @@ pub(super) fn draw_with_logs(pen: &Pen, scene: &Scene, (width, height): (f64, f6
 }
 
 fn draw_ring(pen: &Pen, scene: &Scene, size: (f64, f64), mouths: &[Mouth], lang: Lang) {
-    let layout = Layout::of(scene, size, &scene.groups, mouths);
+    let layout = Layout::of(scene, size.into(), &scene.groups, mouths);
     pen.transformed(Point::default(), 0.0, &|| {
         pen.clip_to(size);
         pen.magnify(layout.scale);

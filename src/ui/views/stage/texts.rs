@@ -20,6 +20,11 @@ catalogue! {
         new_group: "new group";
         both_groups: "in both groups";
         servers: "Servers";
+        /// In a disc, under its name, before the first election. At most 8 letters.
+        server: "server";
+        /// A note on the first screen, here and below. Keep both short.
+        ring_is_timer: "Each ring is a timer.";
+        ring_runs_down: "It runs down, and at zero its server starts an election.";
         follower: "follower";
         pre_vote: "pre-vote";
         candidate: "candidate";
@@ -59,6 +64,8 @@ catalogue! {
         refused: "vote refused";
 
         client: "client";
+        /// Under "client", before the first request. At most 11 letters.
+        is_you: "that is you";
         named_client(name: &str): "client {name}";
         clients(count: usize): "{count} client" | "{count} clients" for count;
         all_clients: "clients";

@@ -11,7 +11,6 @@ pub(crate) const SMALL: &str =
 pub(crate) const UPRIGHT: &str = "(max-width: 600px), (orientation: portrait)";
 pub(crate) const NARROW: &str = "(max-width: 1000px)";
 pub(crate) const TIGHT: &str = "(max-width: 1199px)";
-pub(crate) const LARGE: &str = "(min-width: 1800px)";
 pub(crate) const TOUCH: &str = "(pointer: coarse)";
 
 pub(crate) fn media_query(query: &str) -> Option<MediaQueryList> {

@@ -12,7 +12,9 @@ mod startup;
 
 mod subscribers;
 
-pub(crate) use context::{TwinRun, use_act, use_is_twin, use_server_names};
+pub(crate) use context::{
+    DeckShare, TwinRun, use_act, use_deck_share, use_is_twin, use_server_names,
+};
 pub(crate) use event::use_document_event;
 pub(crate) use flotilla_app::session::FrameRequest;
 pub(crate) use focus::{

@@ -1,8 +1,10 @@
 //! The arrangement of the views around a run, and the size class of the window. The browser does not remember it.
 
 use flotilla_app::Msg;
+use flotilla_app::note::Arrival;
 use flotilla_app::screen::{RunTools, Sheet};
 use flotilla_app::session::view::View;
+use flotilla_app::storage::Preference;
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_text::i18n::catalogue;
@@ -11,6 +13,7 @@ use yew::prelude::*;
 use super::details::{DetailsControls, section_id, use_details};
 use crate::ui::browser::AppHandle;
 use crate::ui::views::cluster::Grouping;
+use crate::ui::views::logs::BesideTab;
 use crate::ui::widgets::hooks::{focus_new, media, use_media};
 
 catalogue! {
@@ -50,6 +53,9 @@ pub(crate) struct Arrangement {
     pub(crate) window: WindowClass,
     pub(crate) main_view: MainView,
     pub(crate) set_main_view: UseStateSetter<MainView>,
+    /// The tab that the user has chosen beside the logs, in this place. The inner `None` shows the logs alone.
+    pub(crate) beside: Option<Option<BesideTab>>,
+    pub(crate) on_beside: Callback<Option<BesideTab>>,
     /// The groups of a cut while they are chosen.
     pub(crate) cut: Option<Grouping>,
     pub(crate) set_cut: UseStateSetter<Option<Grouping>>,
@@ -77,6 +83,33 @@ pub(super) fn use_arrangement(app: &AppHandle, view: &View) -> Arrangement {
     use_effect_with(screen.place(), {
         let chosen_view = chosen_view.setter();
         move |_| chosen_view.set(MainView::Cluster)
+    });
+
+    let beside = use_state_eq(|| None);
+    let on_beside = use_callback((app.clone(), beside.setter()), |tab, (app, beside)| {
+        let shows_variables = tab == Some(BesideTab::Variables);
+        app.send(Msg::Prefer(
+            Preference::Indices,
+            shows_variables.to_string(),
+        ));
+        beside.set(Some(tab));
+    });
+    // Each run of a lecture names its own view.
+    use_effect_with(
+        (screen.place(), app.state().session().place_in_lecture()),
+        {
+            let beside = beside.setter();
+            move |_| beside.set(None)
+        },
+    );
+    // The address of the prepared race asks for the timers.
+    use_effect_with(app.state().arrival(), {
+        let beside = beside.setter();
+        move |&arrival| {
+            if arrival == Some(Arrival::Race) {
+                beside.set(Some(Some(BesideTab::Timers)));
+            }
+        }
     });
 
     // The other views tell what no server knows.
@@ -110,6 +143,8 @@ pub(super) fn use_arrangement(app: &AppHandle, view: &View) -> Arrangement {
         },
         main_view,
         set_main_view: chosen_view.setter(),
+        beside: *beside,
+        on_beside,
         cut: groups,
         set_cut: cut.setter(),
         on_cut,

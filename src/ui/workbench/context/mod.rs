@@ -9,11 +9,11 @@ use arrangement::use_arrangement;
 pub(crate) use arrangement::{Arrangement, MainView};
 pub(crate) use details::{DETAILS, DetailsControls, PANEL, SETTINGS_BUTTON, section_id};
 use flotilla_app::Msg;
-use flotilla_app::details::{PRESENTATION, SETTINGS, is_tool};
+use flotilla_app::details::{PRESENTATION, SETTINGS, WHY, is_tool};
 use flotilla_app::screen::{RunTools, Screen};
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::{MomentKey, TimeView, View};
+use flotilla_app::session::view::{Evidence, MomentKey, TimeView, View};
 use flotilla_app::session::{RunView, Session};
 use flotilla_app::settings::prepared_settings;
 use flotilla_decision::LogRepair;
@@ -182,14 +182,36 @@ impl RunContext {
         self.has_phone_frame() && self.step_count() == 0
     }
 
+    /// `true` if the side panel is a sheet at the foot of a phone. The choice of a cut needs the whole screen.
+    fn has_phone_sheets(&self) -> bool {
+        self.has_phone_frame()
+            && self.arrangement.window.is_upright
+            && self.arrangement.cut.is_none()
+    }
+
+    /// The part of the cluster that stays above an answer on a phone. `None` unless an answer has the lower half.
+    pub(super) fn evidence(&self) -> Option<Evidence> {
+        let shows_answer = self.arrangement.details.tab.as_deref() == Some(WHY)
+            && !self.app.state().details().shows_rules;
+        let shows_cluster = self.arrangement.main_view == MainView::Cluster;
+        (self.has_phone_sheets() && shows_answer && shows_cluster)
+            .then(|| self.session.evidence(&self.view.narration))
+    }
+
+    /// `true` from a press of *Why?* until the next action. The logs then get the room of the requests, unless the user
+    /// has selected one of those.
+    pub(super) fn is_answering(&self) -> bool {
+        let shows_answer = self.arrangement.details.tab.as_deref() == Some(WHY);
+        shows_answer && self.session.has_question() && self.selected.is_none()
+    }
+
     /// `true` if the side panel covers all below the headline. It stays low while the user needs the cluster or *Step*.
     pub(super) fn has_tall_sheet(&self) -> bool {
         let Some(tab) = self.arrangement.details.tab.as_deref() else {
             return false;
         };
-        let is_upright_phone = self.has_phone_frame() && self.arrangement.window.is_upright;
         // A new stop stands at the playhead, so the timeline must stay in reach.
-        if !is_upright_phone || self.arrangement.cut.is_some() || tab == PRESENTATION {
+        if !self.has_phone_sheets() || tab == PRESENTATION || self.evidence().is_some() {
             return false;
         }
         if is_tool(tab) {
@@ -242,7 +264,7 @@ impl RunContext {
     }
 
     /// After a few actions, the user needs no hint.
-    pub(crate) fn has_few_actions(&self) -> bool {
+    pub(super) fn has_few_actions(&self) -> bool {
         self.step_count() < 3
     }
 

@@ -1,5 +1,6 @@
 //! The four views of a run. The cluster stands beside the logs; the others take the whole width, unless the user asks for the logs.
 
+mod shared_width;
 mod view_choice;
 
 use std::rc::Rc;
@@ -11,6 +12,7 @@ use flotilla_app::storage::Preference;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_simulator::sim::Activity;
+pub(crate) use shared_width::deck;
 pub(crate) use view_choice::{has_views_in_header, view_choice, view_items, view_menu};
 use yew::prelude::*;
 
@@ -20,7 +22,7 @@ use super::logs::LogsPart;
 use super::seeds::SeedsPart;
 use super::seeds::texts::SeedsTexts;
 use super::settings::NextActivities;
-use super::{actions, clients, logs, playback, settings, stage};
+use super::{actions, clients, invitation, logs, playback, settings, stage};
 use crate::ui::views::chart::ChartInputs;
 use crate::ui::views::history::History;
 use crate::ui::views::history::texts::HistoryTexts;
@@ -78,7 +80,9 @@ impl DeckPart {
             <div class={classes!("stage-slot", (!is_in_ring).then_some("ends-above-foot"))} id={CLUSTER} tabindex="-1">
                 <div role="tabpanel" id={format!("sheet-{}", view.id())} aria-labelledby={format!("tab-{}", view.id())}>{ content }</div>
                 if has_views_in_header(context) {
-                    <div class={classes!("stage-foot", is_in_ring.then_some("of-ring"))}>{ settings::marks_in_effect(context) }{ playback::remark(context) }</div>
+                    <div class={classes!("stage-foot", is_in_ring.then_some("of-ring"))}>
+                        { invitation::in_ring(context) }{ settings::marks_in_effect(context) }{ playback::remark(context) }
+                    </div>
                 }
             </div>
         }
@@ -96,7 +100,7 @@ impl DeckPart {
                 { self.logs.explained_table(true, logs::legend_button(context)) }
                 if context.viewer.is_none() {
                     if !context.run.is_trace { { actions::joint_change(context) } }
-                    { clients::requests(context) }
+                    if !context.is_answering() { { clients::requests(context) } }
                 }
                 { self.logs.all_stores() }
             </div>

@@ -1,7 +1,7 @@
 //! The question or the button that follows the headline. On a phone, it is the headline's second line.
 
 use flotilla_app::Msg;
-use flotilla_app::session::{FollowUp, Remedy};
+use flotilla_app::session::{FollowUp, NextQuestion, Remedy};
 use flotilla_app::what_if::WhatIfMsg;
 use flotilla_raft::NodeId;
 use flotilla_simulator::sim::ClientLetter;
@@ -9,6 +9,7 @@ use flotilla_text::i18n::{catalogue, width_in_letters};
 use yew::prelude::*;
 
 use super::headline_letters;
+use crate::ui::views::logs::BesideTab;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::hooks::{CLUSTER, focus_new};
 use crate::ui::workbench::actions::ActionTexts;
@@ -31,6 +32,8 @@ catalogue! {
         write_for_commit(leader: NodeId): "Write, so that {leader} can commit";
         lose_reply: "Write, and lose the reply";
         crash_another: "Crash another server";
+        /// It opens the tab Timers after a leader has crashed.
+        watch_timers: "Who will lead next? Watch the timers";
         what_if: "What if a rule were missing?";
     }
 }
@@ -72,7 +75,7 @@ pub(crate) fn follow_up_of_headline(context: &RunContext) -> Option<Html> {
 pub(crate) fn follow_up_under_logs(context: &RunContext, has_timers: bool) -> Option<Html> {
     let is_question = matches!(context.view.follow_up, Some(FollowUp::Question(_)));
     let is_line_taken = has_timers || context.view.narration.sentence.rest().is_none();
-    if is_question && is_line_taken {
+    if is_question && is_line_taken && !offers_timers(context) {
         return None;
     }
     follow_up(context).filter(|_| has_follow_up_under_logs(context))
@@ -93,6 +96,9 @@ pub(super) fn follow_up_letters(context: &RunContext) -> usize {
 fn follow_up_words(context: &RunContext) -> Option<String> {
     let texts = RemedyTexts::new(context.lang);
     let remedy = match shown_follow_up(context)? {
+        FollowUp::Question(_) if offers_timers(context) => {
+            return Some(texts.watch_timers().to_owned());
+        }
         FollowUp::Question(question) => return Some(question.say(context.lang)),
         FollowUp::WhatIf => return Some(texts.what_if().to_owned()),
         FollowUp::Remedy(remedy) => remedy,
@@ -117,6 +123,7 @@ fn follow_up_words(context: &RunContext) -> Option<String> {
 fn follow_up(context: &RunContext) -> Option<Html> {
     let words = follow_up_words(context)?;
     Some(match shown_follow_up(context)? {
+        FollowUp::Question(_) if offers_timers(context) => timers_button(&words, context),
         FollowUp::Question(_) => html! { <p class="next-question" role="status">{ words }</p> },
         FollowUp::Remedy(remedy) => remedy_button(remedy, &words, context),
         FollowUp::WhatIf => {
@@ -124,6 +131,25 @@ fn follow_up(context: &RunContext) -> Option<Html> {
             button("remedy", &words, ask)
         }
     })
+}
+
+/// The question about the next leader is a button, until the timers are in sight.
+fn offers_timers(context: &RunContext) -> bool {
+    let arrangement = &context.arrangement;
+    let shows_timers = arrangement.main_view == MainView::Cluster
+        && arrangement.beside == Some(Some(BesideTab::Timers));
+    context.view.follow_up == Some(NextQuestion::WhoLeads.into()) && !shows_timers
+}
+
+fn timers_button(words: &str, context: &RunContext) -> Html {
+    let arrangement = context.arrangement.clone();
+    let onclick = Callback::from(move |_| {
+        // The button goes, and must not take the focus with it.
+        focus_new(CLUSTER.to_owned());
+        arrangement.set_main_view.set(MainView::Cluster);
+        arrangement.on_beside.emit(Some(BesideTab::Timers));
+    });
+    button("remedy", words, onclick)
 }
 
 fn remedy_button(remedy: Remedy, words: &str, context: &RunContext) -> Html {

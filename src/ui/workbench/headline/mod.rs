@@ -6,19 +6,17 @@ mod tour_invitation;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{SentencePiece, sentence_pieces};
-use flotilla_text::i18n::{between_sentences, say, width_in_letters};
+use flotilla_text::i18n::{between_sentences, width_in_letters};
 use follow_up::follow_up_letters;
 pub(super) use follow_up::{follow_up_of_headline, follow_up_under_logs};
 use tour_invitation::invitation_letters;
-pub(crate) use tour_invitation::invites;
-pub(super) use tour_invitation::{on_tour, tour_invitation};
+pub(crate) use tour_invitation::{invites, tour_button};
 use yew::prelude::*;
 
 use super::actions::ActionTexts;
 use super::context::RunContext;
 use super::recorded;
 use crate::ui::views::stage::headline;
-use crate::ui::widgets::hooks::is_touch_screen;
 
 /// The frame of a chip takes the room of so many letters.
 const CHIP_LETTERS: usize = 2;
@@ -88,17 +86,23 @@ pub(crate) fn line(context: &RunContext) -> Html {
 fn plain_headline(context: &RunContext) -> Option<String> {
     let names = context.session.names();
     let renamed = || names.in_sentence(&context.view.narration.say(context.lang), context.lang);
-    invitation(context).or_else(|| (names != ServerNames::Ids).then(renamed))
+    let opening = context.view.opening;
+    let promise = opening.map(|opening| opening.promise(context.lang).to_owned());
+    promise.or_else(|| (names != ServerNames::Ids).then(renamed))
 }
 
-fn headline_ending(context: &RunContext) -> Option<&'static str> {
-    let needs_timeout = context.view.narration.needs_timeout;
-    needs_timeout.then(|| context.texts().needs_timeout())
+/// The grey words after the headline. A phone has no room for those of the opening.
+fn headline_ending(context: &RunContext) -> Option<String> {
+    if context.view.narration.needs_timeout {
+        return Some(context.texts().needs_timeout().to_owned());
+    }
+    let opening = context.view.opening.filter(|_| !context.has_phone_frame());
+    opening.map(|opening| opening.ending(context.lang))
 }
 
 /// The length of the headline, from which the style sheet takes the size of its type.
 fn headline_letters(context: &RunContext) -> usize {
-    let ending = headline_ending(context).map_or(0, width_in_letters);
+    let ending = headline_ending(context).map_or(0, |ending| width_in_letters(&ending) * 2 / 3);
     if let Some(plain) = plain_headline(context) {
         return width_in_letters(&plain) + ending;
     }
@@ -113,24 +117,6 @@ fn headline_letters(context: &RunContext) -> usize {
         SentencePiece::Entry(entry) => width_in_letters(entry.command) + frame,
     });
     letters.sum::<usize>() + ending
-}
-
-/// The headline of the first rest.
-fn invitation(context: &RunContext) -> Option<String> {
-    let leader = context.view.untouched_leader?;
-    Some(if is_touch_screen() {
-        say!(
-            context.lang,
-            "{leader} leads. Write a value, or tap a server to crash it.",
-            leader
-        )
-    } else {
-        say!(
-            context.lang,
-            "{leader} leads. Write a value, or click a server to crash it.",
-            leader
-        )
-    })
 }
 
 /// Without its full stop.

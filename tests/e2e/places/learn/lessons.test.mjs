@@ -24,7 +24,7 @@ async function rightAnswer(page) {
 }
 
 walk("a first visit shows the lab and a dismissible invitation", async (page) => {
-  const invitation = page.locator(".invitation");
+  const invitation = button(page, words.tour);
   const leader = await newLeader(page);
   await counts(card(page), 0);
   for (const part of [invitation, button(page, words.write), region(page, words.logs)]) assert(await part.evaluate(isInSight));
@@ -32,10 +32,7 @@ walk("a first visit shows the lab and a dismissible invitation", async (page) =>
   assert(above.y + above.height <= stage.y, "the invitation covers nothing");
   await node(page, leader).click();
   await becomes(page, leader, "down");
-  // It stands there until the first action. Undo stays when there is nothing to undo.
-  await goes(invitation);
-  await button(page, /^Undo/).click();
-  await page.locator(".undo[aria-disabled=true]").waitFor();
+  // It stays until it is used or dismissed.
   await invitation.waitFor();
   await fromMenu(page, words.dismiss);
   await goes(invitation);
@@ -66,7 +63,7 @@ walk("the first question is answered and returns if missed", async (page) => {
   // The lab goes on with the same run, and leads back. The question stays answered, also after a look at the next one.
   await button(page, words.copyToLab).click();
   await reads(said(page), /copy of the run|script continues/);
-  await counts(page.locator(".invitation"), 0);
+  await counts(button(page, words.tour), 0);
   await link(page, words.backToLesson).click();
   await reads(told(page), right === "S1" ? /^Correct\./ : /^Not quite\./);
   await button(page, words.nextCard).click();

@@ -29,7 +29,7 @@ const ACTS = {
 };
 
 walk("a newcomer takes the tour on a phone, and the bar stands still", async (page) => {
-  await button(page, "Raft in five minutes").click();
+  await button(page, words.tour).click();
   await isAt(page, "one-server");
   const corners = async () => {
     const [back, next] = await Promise.all([button(page, words.back), onward(page)].map((one) => one.boundingBox()));

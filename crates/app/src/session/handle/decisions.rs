@@ -3,10 +3,13 @@
 use std::rc::Rc;
 
 use flotilla_decision::{Decision, DecisionMark};
+use flotilla_explain::narration::Narration;
+use flotilla_raft::NodeSet;
 
 use super::Session;
 use crate::session::act::{AskedQuestion, WhyAct};
 use crate::session::decision::{DecisionView, can_ask};
+use crate::session::view::Evidence;
 
 impl Session {
     pub fn decision_view(&self) -> DecisionView {
@@ -22,17 +25,21 @@ impl Session {
         shown
             .deciding
             .note_mark(mark.as_ref().map(|mark| mark.server));
-        if mark.as_ref().is_some_and(|mark| mark.repair.is_some()) {
-            shown.timers.end_race();
-        }
         mark
     }
 
-    /// `true` if the headline names an entry, or the line under the logs compares entries.
-    pub fn tells_of_logs(&self) -> bool {
-        let mark = self.decision_mark();
-        let mut spots = mark.iter().flat_map(|mark| &mark.spots);
-        !self.view().featured.named.is_empty() || spots.any(|spot| spot.index.is_some())
+    /// What the open answer is about: the selection, the question that the user has asked, or else that of the headline.
+    pub fn evidence(&self, headline: &Narration) -> Evidence {
+        let selected = self.selected().filter(|_| !self.has_clicked_deed());
+        if let Some(selection) = selected {
+            return Evidence::of_selection(selection);
+        }
+
+        let shown = &mut *self.shown_mut();
+        let asked = shown.asking.asked(shown.playback.timeline());
+        let question = asked.map(|asked| asked.question);
+        let question = question.as_ref().or(headline.question.as_ref());
+        question.map_or(Evidence::Logs(NodeSet::EMPTY), Evidence::of_question)
     }
 
     /// The question about the decision that the caption of a figure tells.

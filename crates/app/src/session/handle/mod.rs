@@ -42,7 +42,7 @@ use crate::host::Clock;
 use crate::session::act::{Act, AskedQuestion};
 use crate::session::cluster::flights;
 use crate::session::controls::{Controls, StopSource};
-use crate::session::headline::{ButtonAttention, follow_up};
+use crate::session::headline::{ButtonAttention, follow_up, opening};
 use crate::session::logs::variables;
 use crate::session::names::ServerNames;
 use crate::session::open_run::OpenRun;
@@ -300,9 +300,8 @@ impl Session {
             view.commit_note = CommitNote::of(run);
         }
         view.follow_up = follow_up::follow_up(&view, &shown.playback);
-        let rest = view.narration.sentence.rest();
-        view.untouched_leader =
-            rest.and_then(|rest| follow_up::untouched_leader(rest, &shown.playback));
+        view.is_untouched = shown.playback.is_untouched();
+        view.opening = opening::opening(&view, &shown.playback);
         stage::follow_headline(&mut view, shown);
         card_scene::keep_answer_out_of_logs(&mut view, &shown.playback, &shown.deciding);
         view
@@ -323,7 +322,7 @@ impl Session {
     }
 
     /// `true` from a press of *Why?* until the next action.
-    pub(crate) fn has_question(&self) -> bool {
+    pub fn has_question(&self) -> bool {
         let shown = &mut *self.shown_mut();
         let asking = &mut shown.asking;
         asking.follow(&shown.playback.playhead.timeline);
@@ -454,14 +453,6 @@ impl Session {
         let shown = &mut *self.shown_mut();
         let can_grab = is_offered && timers::can_grab(&shown.playback, &shown.deciding);
         shown.timers.view(can_grab, &shown.playback)
-    }
-
-    /// `true` while the free lab shows *Timers* by itself.
-    pub fn is_race_on(&self) -> bool {
-        let shown = self.shown();
-        shown
-            .timers
-            .is_race_on(&shown.playback, shown.headline_status())
     }
 
     /// Returns `true` while the run belongs to a lesson's card.

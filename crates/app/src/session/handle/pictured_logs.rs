@@ -38,7 +38,7 @@ impl PicturedLogs<'_> {
             rivers: 0,
             span: self.span,
             is_of_run: false,
-            is_large: false,
+            scale: None,
             columns: 0..=self.columns_max,
             opened: None,
             picked: self.picked,

@@ -19,6 +19,7 @@ pub(crate) mod follow_up;
 mod look_ahead;
 mod of_moment;
 mod on_screen;
+pub(crate) mod opening;
 mod reading_pace;
 mod remedy;
 mod rewording;
@@ -53,7 +54,6 @@ pub(crate) struct HeadlineStatus {
     pub(crate) is_mark_due: Option<bool>,
     /// `false` if the headline certainly tells no win.
     pub(crate) may_tell_win: bool,
-    pub(crate) has_come_to_rest: bool,
     /// `true` while the free lab plays a cluster that can decide nothing until somebody acts on it.
     pub(crate) is_hopeless: bool,
 }
@@ -94,7 +94,6 @@ impl Teller {
                 .filter(|shown| shown.look_ahead.is_some())
                 .map(ShownHeadline::is_news),
             may_tell_win: remembered.unwrap_or(present).sentence.is_win(),
-            has_come_to_rest: on_screen.is_some_and(|shown| shown.is_resting),
             is_hopeless: on_screen.is_some_and(|shown| shown.rest.is_hopeless()),
         }
     }

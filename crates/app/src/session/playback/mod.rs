@@ -35,6 +35,7 @@ use crate::session::cluster::flights;
 use crate::session::controls::{Controls, Permission};
 use crate::session::selection::Selection;
 use crate::session::view::{Remark, RunId};
+use crate::settings::prepared_settings;
 
 /// Above so many simulated seconds per second, nobody could read a decision.
 const SPEED_MAX: f64 = 0.1;
@@ -125,6 +126,12 @@ impl Playback {
     /// The same without a load.
     pub(crate) fn is_free_lab(&self) -> bool {
         self.tells_results() && !self.run().world().under_load()
+    }
+
+    /// `true` in the free lab while its run has no steps but its settings.
+    pub(crate) fn is_untouched(&self) -> bool {
+        let script = self.run().script();
+        self.is_free_lab() && script.steps.len() == prepared_settings(script)
     }
 
     /// `true` if the form sends from clients in the network. Homework is graded by its own verbs, so it keeps them.

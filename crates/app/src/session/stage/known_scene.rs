@@ -26,6 +26,8 @@ pub(crate) fn known_scene(knowledge: &Knowledge, playback: &Playback) -> Scene {
         is_under_load: playback.run().world().under_load(),
         take: ByAddress::new(&playback.playhead.watch.take),
         is_free: playback.is_free(),
+        is_untouched: false,
+        seats_client: playback.has_lab_clients(),
         offers_crash: playback.is_free(),
         is_figure: false,
         viewer: Some(knowledge.server),

@@ -70,6 +70,8 @@ pub(crate) fn scene(open: &OpenRun, before: Option<&Scene>) -> Scene {
     scene.is_waiting = open.headline_status().wait.is_some();
     scene.decider = open.deciding.marked();
     scene.is_free = playback.is_free();
+    scene.is_untouched = playback.is_untouched();
+    scene.seats_client = playback.has_lab_clients();
     scene.offers_crash = playback.is_free();
     scene
         .lost
@@ -277,6 +279,8 @@ impl Scene {
             told: None,
             is_under_load: world.under_load(),
             is_free: false,
+            is_untouched: false,
+            seats_client: false,
             offers_crash: false,
             is_figure: false,
             viewer: None,

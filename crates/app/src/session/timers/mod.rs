@@ -8,7 +8,6 @@
 //! 3. Under a healthy leader, there is no race. A [`CrashForecast`] then tells the one that its crash would start.
 //! 4. The shown run stays as it is during a drag. Releasing the handle adds one step, `timer`.
 
-mod automatic_tab;
 mod grip;
 mod view;
 
@@ -16,7 +15,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use flotilla_raft::{Span, Term};
-use flotilla_timeline::{BranchId, Moment};
+use flotilla_timeline::Moment;
 pub(crate) use grip::can_grab;
 
 use crate::race::{CrashForecast, RaceResult, RaceStrip};
@@ -29,8 +28,6 @@ pub(crate) struct Timers {
     result: Option<KnownResult>,
     /// `true` once the user has touched a timer of this run, or asked who would win.
     wants_forecasts: bool,
-    /// The position after the last frame, while an election is being told. An action or a jump leaves it.
-    election_at: Option<(BranchId, Moment)>,
 }
 
 struct TimerGrip {

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use flotilla_explain::facts::marks;
 use flotilla_raft::Node;
 use flotilla_simulator::sim::{Flight, Server, World};
 
 use super::Timers;
-use super::automatic_tab::has_able_leader;
 use super::grip::highest_term;
 use crate::race::{
     CrashForecast, RaceResult, TimerLengths, fallen_sender, first_reset, longest_bar,
@@ -78,6 +78,14 @@ impl Timers {
             && highest_term(playback) <= known.last_term;
         holds.then(|| known.result.clone())
     }
+}
+
+/// `true` if a leader can commit.
+fn has_able_leader(world: &World) -> bool {
+    let can_commit = |server: &Server| {
+        server.is_leader() && !server.is_paused() && !marks::is_stranded(world, server)
+    };
+    world.servers().iter().any(can_commit)
 }
 
 fn state(server: &Server, world: &World) -> TimerState {

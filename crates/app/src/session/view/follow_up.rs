@@ -23,6 +23,7 @@ catalogue! {
         Survive(leader: NodeId, count: usize): "Will it survive if {leader} crashes?" | "Will they survive if {leader} crashes?" for count;
         /// `write` is a key and its value, such as "x=1", here and below.
         SurviveOf(leader: NodeId, write: String): "Will {write} survive if {leader} crashes?";
+        /// A button beside it opens the tab Timers.
         WhoLeads: "Who will lead next?";
         Cut: "What if you cut the network?";
         CutOffLeader(leader: NodeId): "What if you cut off the leader, {leader}?";

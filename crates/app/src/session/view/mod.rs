@@ -8,13 +8,16 @@ mod banks;
 mod clients;
 mod command_words;
 mod commit_note;
+mod divide;
 mod events;
+mod evidence;
 mod flight;
 mod follow_up;
 mod incident_names;
 mod knowledge;
 mod log_table;
 mod metrics;
+mod opening;
 mod run;
 mod scene;
 mod sentence_entries;
@@ -34,7 +37,9 @@ pub use clients::{
 };
 pub use command_words::{CommandWords, EntryForm, SMALL_LETTER, WHOLE_LETTERS, shortened};
 pub use commit_note::CommitNote;
+pub use divide::{DeckRoom, Divide, DivideCause};
 pub use events::{EventLog, LoggedEvent};
+pub use evidence::{Evidence, repeated_logs};
 pub use flight::{FlightContent, FlightView, LostFlight};
 use flotilla_explain::answer::Reasoning;
 use flotilla_explain::facts::ClientKnowledge;
@@ -56,6 +61,7 @@ pub use incident_names::{IncidentName, IncidentRow};
 pub use knowledge::{Acquaintance, Knowledge, KnowledgeTexts, KnownFact};
 pub use log_table::{ColumnKind, FeaturedEntries, RowTerms, SLIVERS_MAX, TableColumn, total_width};
 pub use metrics::{LeaderPeriod, MetricsView};
+pub use opening::Opening;
 pub use run::{RunId, RunView};
 pub use scene::{
     CHIPS_MAX, Chip, Label, NewestOperation, Quorums, Scene, SceneClient, SceneLease, SceneServer,
@@ -76,8 +82,10 @@ pub struct View {
     pub now: Time,
     pub narration: Narration,
     pub follow_up: Option<FollowUp>,
-    /// The leader of a resting lab in which nobody has acted yet. The headline then says what to do.
-    pub untouched_leader: Option<NodeId>,
+    /// `true` in the free lab until the first action. The page then explains its parts.
+    pub is_untouched: bool,
+    /// It stands in the place of the narration.
+    pub opening: Option<Opening>,
     /// Number of events so far.
     pub events: u64,
     /// Number of lines in the event log.
@@ -297,7 +305,7 @@ impl LogView {
     }
 }
 
-pub(crate) fn is_write(entry: &Entry<SharedCommand>) -> bool {
+fn is_write(entry: &Entry<SharedCommand>) -> bool {
     matches!(&entry.payload, Payload::Command(command) if !command.operation.is_read())
 }
 

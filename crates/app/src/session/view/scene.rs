@@ -36,6 +36,10 @@ pub struct Scene {
     pub take: ByAddress<()>,
     /// `true` if every action is possible: not in a lesson's card, nor in a run that the user only watches.
     pub is_free: bool,
+    /// `true` in the free lab until the first action. The stage then names its parts.
+    pub is_untouched: bool,
+    /// `true` if the first client has a seat at the left. It leaves that seat while a link is cut.
+    pub seats_client: bool,
     /// `true` if the stage says that a click crashes or restarts a server.
     pub offers_crash: bool,
     /// `true` in a figure of the chapter, where only the servers take presses.

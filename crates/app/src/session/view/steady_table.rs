@@ -35,6 +35,7 @@ struct ShownTable {
 struct UserChoices {
     take: Option<ByAddress<()>>,
     width: f64,
+    scale: Option<f64>,
     opened: Option<u64>,
     picked: Vec<u64>,
     has_notes: bool,
@@ -85,6 +86,7 @@ impl UserChoices {
         Self {
             take: play.take.clone(),
             width,
+            scale: needs.scale,
             opened: needs.opened,
             picked: needs.picked.clone(),
             has_notes: needs.notes_width > 0.0,

@@ -11,6 +11,9 @@ use super::{ColumnKind, EntryForm, RowTerms, TableColumn, total_width};
 /// The least and the usual height of a row.
 const ROW_MIN: f64 = 22.0;
 const ROW: f64 = 46.0;
+/// Beside the ring, a row grows to this height, as far as that leaves the second one to the list of requests.
+const DECK_ROW: f64 = 56.0;
+const LEFT_TO_REQUESTS: f64 = 48.0;
 /// The least height of a row while a message stands in the table.
 const SQUEEZED_ROW: f64 = 20.0;
 /// The least height of a row whose entries have two lines, and three.
@@ -29,8 +32,6 @@ const TABS: f64 = 24.0;
 /// The height of a river, in rows.
 const RIVER: f64 = 0.9;
 const SCALE_MAX: f64 = 2.4;
-/// In a large window, the table has this scale with the side panel and without it. Further width goes to more writes.
-const LARGE_SCALE: f64 = 1.3;
 
 /// The width after a log that holds "2 of 5, needs 3", and the least that holds any remark.
 pub const GUTTER: f64 = 104.0;
@@ -42,8 +43,14 @@ const TIGHT: f64 = 22.0;
 const ROOMY: f64 = 35.0;
 /// The width of the empty column of the next index.
 const NEXT: f64 = 64.0;
-/// The table grows once its logs have the second width. A large one shrinks to leave them the first.
-const LOG_WIDTH: RangeInclusive<f64> = 320.0..=450.0;
+/// A table without a given scale grows once its logs have this width.
+const LOG_WIDTH: f64 = 450.0;
+/// A table asks for the width of so many entries in one line. More entries take two lines before they ask for more.
+const NEWEST: usize = 6;
+/// It asks for the width of a no-op and a short write from the start, so that the first write moves nothing.
+const FIRST_ENTRIES: f64 = 190.0;
+/// Longer logs fold at any width.
+const UNFOLDED_MAX: usize = 24;
 /// A narrower table has no room for a column beside the logs.
 const BESIDE_TABLE: f64 = 440.0;
 /// That column makes entries take two lines only as far as it leaves the logs this width.
@@ -59,8 +66,8 @@ pub struct TableNeeds<'a> {
     pub span: RangeInclusive<u64>,
     /// The logs of a run can grow, so their table fills its width.
     pub is_of_run: bool,
-    /// `true` for the table of a lab in a large window.
-    pub is_large: bool,
+    /// The scale that it shares with the ring. Without one, the table grows with its room.
+    pub scale: Option<f64>,
     /// The type has the size for the least number of columns, even if the logs are shorter.
     pub columns: RangeInclusive<usize>,
     /// The middle of the part that the user has unfolded.
@@ -98,6 +105,8 @@ pub struct BesideNeeds {
     pub least: f64,
     /// The width in which it shows all that it has.
     pub whole: f64,
+    /// The width that it asks the ring to leave.
+    pub wished: f64,
     /// It grows up to this width in the room that the logs leave.
     pub most: f64,
     /// That growth leaves this width free after the logs.
@@ -132,19 +141,24 @@ impl TableLayout {
         let tabs = if needs.has_tabs { TABS } else { 0.0 };
         let head = if beside.is_some() { HEAD } else { HEAD + tabs };
         let key_line = needs.key_line.unwrap_or(0.0);
-        let scale = needs
-            .scale_for(width)
-            .min(height / (head + ROW * rows + needs.foot + key_line))
-            .clamp(1.0, SCALE_MAX);
+        let scale = needs.scale.unwrap_or_else(|| {
+            let whole_height = head + ROW * rows + needs.foot + key_line;
+            let fitting = (width / needs.usual_width()).min(height / whole_height);
+            fitting.clamp(1.0, SCALE_MAX)
+        });
 
         let row_below = |head: f64| ((height / scale - needs.foot - head) / rows).floor();
         let is_compact = row_below(head) < COMPACT_ROW || width < COMPACT_WIDTH;
+        let tallest = match needs.scale {
+            Some(_) => row_below(head + key_line + LEFT_TO_REQUESTS).clamp(ROW, DECK_ROW),
+            None => ROW,
+        };
         let has_key_line =
             needs.key_line.is_some() && !is_compact && row_below(head + key_line) >= ROW_BEFORE_KEY;
         let (taken, highest_row) = match (is_compact, has_key_line) {
             (true, _) => (COMPACT_HEAD + tabs, COMPACT_ROW + 3.0),
-            (false, true) => (head + key_line, ROW),
-            (false, false) => (head, ROW),
+            (false, true) => (head + key_line, tallest),
+            (false, false) => (head, tallest),
         };
         let row = row_below(taken).clamp(ROW_MIN, highest_row);
 
@@ -247,23 +261,38 @@ impl TableNeeds<'_> {
         }
     }
 
-    fn scale_for(&self, width: f64) -> f64 {
-        let usual = self.usual_width();
-        if !self.is_large {
-            return width / usual;
-        }
+    /// The width in which the table shows its commands, its remarks and the column beside them. Nobody reads each entry of
+    /// a load, so that asks for little.
+    pub fn wished_width(&self, is_under_load: bool) -> f64 {
+        let newest = |count: usize, form| -> f64 {
+            let indices = self.span.clone().rev().take(count);
+            let widths = indices.map(|index| (self.command_width)(index, form).max(ROOMY));
+            widths.sum::<f64>().max(FIRST_ENTRIES)
+        };
+        let count = self.span.clone().take(UNFOLDED_MAX + 1).count();
 
-        let least = self.name_width + LOG_WIDTH.start() + GUTTER + self.notes_width;
-        LARGE_SCALE
-            .min(width / least)
-            .max(width / (usual + 2.0 * COLUMN))
+        let logs = if is_under_load {
+            fold_width(&self.span) + newest(NEWEST, EntryForm::TwoLines)
+        } else if count > UNFOLDED_MAX {
+            let entries = newest(2 * NEWEST, EntryForm::TwoLines);
+            fold_width(&self.span) + entries.max(newest(NEWEST, EntryForm::OneLine))
+        } else {
+            // The next entry comes while the user watches, so it has its room now.
+            newest(NEWEST, EntryForm::OneLine).max(newest(count, EntryForm::TwoLines)) + NEXT
+        };
+        let has_snapshot = self.snapshot_ends().next().is_some();
+        let snapshot = self.snapshot_width.start() * f64::from(has_snapshot);
+        let beside = self.beside.map_or(0.0, |beside| beside.wished);
+
+        let names = self.name_width.max(self.title_width);
+        names + snapshot + logs + GUTTER + self.notes_width + beside
     }
 
     /// The width beyond which the table grows. It depends on no word, so a write leaves the size of the type alone.
     fn usual_width(&self) -> f64 {
         let count = self.span.clone().count().max(*self.columns.start()) as f64;
         let logs = if self.is_of_run {
-            LOG_WIDTH.end().min(COLUMN * count) + GUTTER
+            LOG_WIDTH.min(COLUMN * count) + GUTTER
         } else {
             ROW * count.min(10.0)
         };

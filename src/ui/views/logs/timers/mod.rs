@@ -98,6 +98,7 @@ impl TimersContent {
                 tab: BesideTab::Timers.id(),
                 least: 250.0,
                 whole: 340.0,
+                wished: 340.0,
                 most: 500.0,
                 leaves: GUTTER,
             },

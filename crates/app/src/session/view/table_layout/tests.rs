@@ -15,6 +15,7 @@ const STORE: BesideNeeds = BesideNeeds {
     tab: "store",
     least: 130.0,
     whole: 130.0,
+    wished: 130.0,
     most: 220.0,
     leaves: 0.0,
 };
@@ -28,6 +29,7 @@ struct SampleLogs {
     keeps_commands: bool,
     store: BesideNeeds,
     is_store_first: bool,
+    scale: Option<f64>,
 }
 
 impl SampleLogs {
@@ -42,6 +44,7 @@ impl SampleLogs {
             keeps_commands: false,
             store: STORE,
             is_store_first: false,
+            scale: None,
         }
     }
 
@@ -75,7 +78,7 @@ impl SampleLogs {
             rivers: 0,
             span: 1..=self.commands.len() as u64,
             is_of_run: true,
-            is_large: size.0 > 1_100.0,
+            scale: self.scale.or((size.0 > 1_100.0).then_some(1.3)),
             widest_form: EntryForm::OneLine,
             columns: 1..=usize::MAX,
             opened: self.opened,
@@ -158,6 +161,23 @@ fn entries_take_a_denser_form_before_they_lose_commands() {
         let whole = logs.indices(LAPTOP, ColumnKind::Whole).len();
         let found = (logs.layout(LAPTOP).form, whole);
         assert_eq!(found, (form, count), "{count} × {command}");
+    }
+}
+
+#[test]
+fn wished_width_shows_every_command_and_holds_through_the_first_write() {
+    let wished = |logs: &SampleLogs| logs.with_needs(LAPTOP, |needs| needs.wished_width(false));
+    let [empty, written] = [0, 2].map(|count| wished(&SampleLogs::equal("x=1", count)));
+    assert_eq!(empty, written);
+
+    for command in ["x=1", "data1=hola"] {
+        for count in 1..=UNFOLDED_MAX {
+            let mut logs = SampleLogs::equal(command, count);
+            logs.scale = Some(1.0);
+            let size = (wished(&logs), LAPTOP.1);
+            let whole = logs.indices(size, ColumnKind::Whole).len();
+            assert_eq!(whole, count, "{count} × {command}");
+        }
     }
 }
 
