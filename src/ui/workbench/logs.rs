@@ -200,6 +200,11 @@ fn folded_rows(
     let Evidence::Logs(mut involved) = evidence? else {
         return None;
     };
+    // After a violation, two logs that end alike may differ.
+    if !context.view.safety.violations.is_empty() {
+        return None;
+    }
+
     let spots = decision.iter().flat_map(|mark| &mark.spots);
     involved.extend(spots.map(|spot| spot.server));
     involved.extend(decision.map(|mark| mark.server));

@@ -91,7 +91,7 @@ catalogue! {
         /// This and the next text stand in two rows of a table. Keep them short.
         stores_are_emptied: "A crash emptied the stores.";
         stores_refill: "The next commit refills them from the logs.";
-        /// In the place of the store of a server that is down. Keep it short.
+        /// In the place of the store of a server that is down. At most 18 letters in each of two lines.
         store_is_lost: "store lost: it was only in memory";
         /// The same for a narrow column. Each word has a line, with at most 8 letters.
         store_is_lost_short: "store lost";
