@@ -29,7 +29,7 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "crates/app/src/session",
-        "selection recorded names act view controls logs clients cluster playback inspector metrics actions decision lesson_card headline timers why viewpoint open_run stage handle",
+        "selection recorded names act view controls counters logs clients cluster playback inspector metrics actions decision lesson_card headline timers why viewpoint open_run stage handle",
     ),
     (
         "src/ui",

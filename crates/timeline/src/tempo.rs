@@ -3,7 +3,8 @@
 //!
 //! A run is deterministic, so a clone can run ahead and find these events in advance. Each sets a
 //! speed for its own time. The speed grows exponentially with the distance from the event, up to
-//! that of an idle cluster. All speeds are in simulated seconds per real second.
+//! that of an idle cluster. A message on a slower or faster link scales its speed, so that it takes
+//! the same real time as on a usual link. All speeds are in simulated seconds per real second.
 
 use std::collections::VecDeque;
 
@@ -26,6 +27,9 @@ const LATE_AFTER: Span = Span::from_millis(100);
 const CALM_SPEED: f64 = 1.0 / 20.0;
 /// For a cluster that waits for a leader or an answer.
 const WAITING_SPEED: f64 = 1.0 / 3.0;
+
+/// The speeds above and the spans below are meant for links of this mean latency, in µs.
+const USUAL_LATENCY: f64 = 12_500.0;
 
 /// An event's speed applies unchanged this long before and after it, to cover the messages in
 /// flight.
@@ -50,7 +54,10 @@ const SLOWDOWN_MAX: f64 = 10.0;
 #[derive(Clone, Copy, Debug)]
 struct SlowSpot {
     at: Time,
+    /// The speed for a usual link.
     speed: f64,
+    /// The mean latency of its link, in units of [`USUAL_LATENCY`].
+    scale: f64,
 }
 
 /// Knows the events shortly before and after the playhead, and derives the speed from them.
@@ -111,6 +118,7 @@ impl Tempo {
         self.look_ahead(run, at + LOOK_AHEAD);
         while let Some(spot) = self.slow_spots.front()
             && spot.at + LOOK_AHEAD < at
+            && spot.speed_at(at) >= WAITING_SPEED
         {
             self.slow_spots.pop_front();
         }
@@ -125,12 +133,7 @@ impl Tempo {
             match scout.advance(until) {
                 Advance::Event => {
                     let world = scout.world();
-                    let speeds = world.happenings().iter();
-                    let speeds = speeds.filter_map(|happening| speed_of(happening, world));
-                    if let Some(speed) = speeds.reduce(f64::min) {
-                        let at = world.now();
-                        self.slow_spots.push_back(SlowSpot { at, speed });
-                    }
+                    self.slow_spots.extend(SlowSpot::of_last_event(world));
                 }
                 Advance::Script => {}
                 Advance::Idle => break,
@@ -140,9 +143,41 @@ impl Tempo {
 }
 
 impl SlowSpot {
+    fn of_last_event(world: &World) -> Option<Self> {
+        let happenings = world.happenings().iter();
+        let speeds = happenings.clone();
+        let speed = speeds
+            .filter_map(|happening| speed_of(happening, world))
+            .reduce(f64::min)?;
+
+        let latencies = happenings.filter_map(|happening| match happening {
+            Happening::Sent(head) | Happening::Delivered(head) => {
+                Some(world.link(head.from, head.to).latency)
+            }
+            _ => None,
+        });
+        let shortest = latencies.min_by_key(|latency| latency.high());
+        let latency = shortest.unwrap_or_else(|| world.network().latency);
+        let mean = (latency.low() + latency.high()).0 as f64 / 2.0;
+
+        Some(Self {
+            at: world.now(),
+            speed,
+            // Without latency, there is no flight to follow.
+            scale: if mean > 0.0 {
+                mean / USUAL_LATENCY
+            } else {
+                1.0
+            },
+        })
+    }
+
     fn speed_at(&self, at: Time) -> f64 {
-        let distance = self.at.0.abs_diff(at.0).saturating_sub(NEAR.as_micros());
-        self.speed * (distance as f64 / FADE.as_micros() as f64).exp()
+        let distance = self.at.0.abs_diff(at.0) as f64;
+        let beyond = (distance / self.scale - NEAR.as_micros() as f64).max(0.0);
+        let usual = self.speed * (beyond / FADE.as_micros() as f64).exp();
+        // Next to a very fast link, one step must not jump over the whole flight.
+        self.scale * usual.min(self.speed + distance / self.scale / 1e6 / (2.0 * STEP_SECONDS))
     }
 }
 

@@ -9,6 +9,7 @@
 //! | --- | --- |
 //! | [`selection`], [`recorded`], [`names`], [`act`], [`view`] | plain values: what the user does, and what the page draws |
 //! | `controls` | the gestures that a place offers |
+//! | `counters` | decides what a candidate or a leader counts |
 //! | `logs`, `clients`, `cluster` | make the views of one run. The part in `clients` chooses the form's client |
 //! | `playback` | the run at its playhead, and the moves in time. Every later part borrows it |
 //! | `inspector`, `metrics` | the parts that replay the run for these views |
@@ -25,6 +26,7 @@ mod actions;
 mod clients;
 mod cluster;
 pub(crate) mod controls;
+mod counters;
 mod decision;
 mod handle;
 mod headline;

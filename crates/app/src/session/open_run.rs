@@ -16,6 +16,7 @@ use super::actions;
 use super::actions::undo_history::UndoHistory;
 use super::clients::ClientChoice;
 use super::controls::{Controls, UnmetGoal};
+use super::counters::ToldCounter;
 use super::decision::Deciding;
 use super::headline::{HeadlineStatus, Teller};
 use super::inspector::Inspecting;
@@ -148,6 +149,10 @@ impl OpenRun {
         self.teller.status(&self.playback, &self.deciding)
     }
 
+    pub(crate) fn told_counter(&mut self) -> ToldCounter {
+        self.teller.counter(&self.playback, &mut self.deciding)
+    }
+
     pub(crate) const fn decision_choice(&mut self) -> DecisionChoice<'_> {
         DecisionChoice {
             playback: &self.playback,
@@ -159,6 +164,13 @@ impl OpenRun {
 
 /// The gestures that concern several parts.
 impl OpenRun {
+    /// Lets a request arrive that only the picture shows on its way. So a gesture meets the same run at every speed.
+    pub(crate) fn deliver_request(&mut self) {
+        if self.teller.holds_request(&self.playback) {
+            self.playback.playhead.finish_instant();
+        }
+    }
+
     /// Starts playing, even beyond the end of a scenario.
     pub(crate) fn play(&mut self) {
         if !self.playback.player.is_moving() {
@@ -228,6 +240,8 @@ impl OpenRun {
 
         let action = actions::take(verb.clone(), playback, &mut self.history)?;
         self.client_choice.follow_action(&verb, playback.run());
+        self.teller
+            .note_action(playback.playhead.instant_request.take());
 
         if actions::lacks_only_an_event(playback, &self.history) {
             playback.playhead.take_event();

@@ -187,7 +187,7 @@ fn entry_of_a_rival_leader_is_no_copy() {
     tab.run_for(1_000);
 
     let isolated = log(&tab, 1);
-    assert_eq!(isolated.copies.unwrap().stored, node(1).into());
+    assert_eq!(isolated.copies.unwrap().confirmed.counted, node(1).into());
     assert_eq!(isolated.differing, 2..3);
     assert!(log(&tab, 2).differing.is_empty());
 }

@@ -4,6 +4,7 @@ mod addresses;
 mod answer_room;
 mod answers_in_any_order;
 mod be_the_server;
+mod beats;
 mod browser;
 mod challenges;
 mod chapter;

@@ -404,7 +404,9 @@ fn copies_in_memory_wait_for_their_slow_disks() {
     for _ in 0..120 {
         skip(&session, 1);
         let copies = session.view().logs[0].copies;
-        counts.extend(copies.map(|copies| (copies.stored.len(), copies.awaiting_disk.len())));
+        counts.extend(
+            copies.map(|copies| (copies.confirmed.counted.len(), copies.awaiting_disk.len())),
+        );
     }
     assert!(counts.contains(&(1, 2)), "{counts:?}");
 }

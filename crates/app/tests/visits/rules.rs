@@ -271,5 +271,5 @@ fn entry_on_a_hung_disk_is_no_copy() {
     );
     tab.run_for(1_400);
     let view = tab.app.shown_session().unwrap().view();
-    assert_eq!(view.logs[0].copies.unwrap().stored.len(), 0);
+    assert_eq!(view.logs[0].copies.unwrap().confirmed.counted.len(), 0);
 }

@@ -238,6 +238,11 @@ impl<'a> Properties<'a> {
             }
             RecordedVote(..) => routine(),
 
+            // The beats of a request.
+            Beat(_) => routine(),
+            BeatOfStored(_, write) => routine().names_entry(write, EntryFate::Stored),
+            BeatOfCommitted(_, write) => routine().names_entry(write, EntryFate::Committed),
+
             // The event log.
             Event(_) => routine(),
         }

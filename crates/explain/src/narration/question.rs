@@ -287,6 +287,7 @@ impl WhyQuestion {
             | DroppedVote(..) | Event(_) => return None,
             RecordedVote(..) | RecordedLeader(..) | RecordedAppend(..) | RecordedRemoval(..)
             | RecordedCommit(..) => return None,
+            Beat(_) | BeatOfStored(..) | BeatOfCommitted(..) => return None,
             // These repeat an action, or continue the sentence before them.
             Wiped(_)
             | TimeoutChosen(..)

@@ -402,6 +402,12 @@ catalogue! {
         RecordedRemoval(server: NodeId, first: LogIndex): "{server} deletes its entries from index {first} on.";
         RecordedCommit(server: NodeId, index: LogIndex): "{server} commits the entries up to index {index}.";
 
+        // The beats of a request, which only a playing run tells.
+        /// Whole sentences, here and below.
+        Beat(sentence: Translated): "{sentence}";
+        BeatOfStored(sentence: Translated, _write: String): "{sentence}";
+        BeatOfCommitted(sentence: Translated, _write: String): "{sentence}";
+
         // The event log.
         /// A whole sentence of the event log.
         Event(sentence: Translated): "{sentence}";

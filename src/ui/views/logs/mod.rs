@@ -604,7 +604,8 @@ impl ServerLogs {
             .logs
             .iter()
             .filter(|log| self.counts(log) && bank.contains(log.id))
-            .map(|leader| (leader.log.last_index().0, leader.log.last_term()))
+            .filter_map(|leader| leader.copies)
+            .map(|copies| (copies.index.0, copies.term))
             .max_by_key(|&(_, term)| term)
     }
 
@@ -617,18 +618,26 @@ impl ServerLogs {
             let has_indices = !self.props.hidden.has(PicturePart::Indices);
             Some(remarks::doomed(has_indices.then_some(index), self.texts))
         } else if self.counts(log) {
-            Some(remarks::copies(
-                log.copies?,
-                log.log.last_term(),
-                self.texts,
-            ))
+            Some(remarks::copies(log.copies?, self.texts))
         } else if log.down && matches!(self.props.beside_content(), Some(BesideContent::Store(_))) {
             Some(remarks::kept(log, &self.names, self.texts))
-        } else if self.props.is_moving {
-            remarks::unwritten(log, &self.names, self.texts)
+        } else if self.props.is_moving
+            && let Some(remark) = remarks::unwritten(log, &self.names, self.texts)
+        {
+            Some(remark)
         } else {
-            None
+            self.confirmation(log)
         }
+    }
+
+    /// The part of this log in the count of the newest leader whose entry it has.
+    fn confirmation(&self, log: &LogView) -> Option<LogRemark> {
+        let leaders = self.props.logs.iter().filter(|leader| self.counts(leader));
+        let copies = leaders
+            .filter_map(|leader| leader.copies)
+            .filter(|copies| log.log.covers(copies.index, copies.term))
+            .max_by_key(|copies| copies.term)?;
+        remarks::confirmation(copies, log.id, self.texts)
     }
 
     /// The first entry that a newcomer sees is a no-op, so that is explained as soon as it is there.
@@ -665,7 +674,7 @@ impl ServerLogs {
         log.first_overwritten.filter(|_| self.props.marks_conflicts)
     }
 
-    /// `true` if the table counts the copies of this log's last entry.
+    /// `true` if the table shows this server's count of copies.
     fn counts(&self, log: &LogView) -> bool {
         log.copies.is_some()
             && !self.props.hidden.has(PicturePart::Counts)

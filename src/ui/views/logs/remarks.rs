@@ -1,11 +1,11 @@
-//! The words at the end of a log: the copies of a leader's newest entry, the fate of conflicting entries, or what is on
+//! The words at the end of a log: the copies that a leader counts, the fate of conflicting entries, or what is on
 //! the disk. A remark reserves no width. If its row has no room, it goes under the logs.
 
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{
     Copies, GUTTER, KnowledgeTexts, Label, LogView, NARROW_GUTTER, Quorums, SMALL_LETTER,
 };
-use flotilla_raft::{LogIndex, NodeSet, Term};
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, labelled, list, width_in_letters};
 use yew::prelude::*;
 
@@ -93,39 +93,56 @@ pub(super) fn displaced<'a>(
     Some(html! { <p class="displaced-remarks">{ for parts }</p> })
 }
 
-/// Counts the servers that store the leader's last entry, which has this term.
-pub(super) fn copies(copies: Copies, term: Term, texts: LogsTexts) -> LogRemark {
-    let Copies {
-        stored,
-        confirmed,
-        awaiting_disk,
-    } = copies;
-    let mark = RemarkMark::Counted(term);
-    let count = |voters: NodeSet| texts.copies(stored.intersection(voters).len(), voters.len());
-    let voters = confirmed.voters;
-    if !confirmed.outgoing.is_empty() {
-        let (words, counts) = joint_copies([count(confirmed.outgoing), count(voters)]);
-        return LogRemark::new(mark, &list(&counts, texts.lang()), words);
-    }
-
-    let awaiting_disk = awaiting_disk.intersection(voters).len();
-    let status = if stored.intersection(voters).len() >= confirmed.needed {
-        None
-    } else if awaiting_disk > 0 {
-        Some(texts.await_disks(awaiting_disk))
-    } else {
-        Some(texts.needs(confirmed.needed))
+/// The leader's count of an entry's copies.
+pub(super) fn copies(copies: Copies, texts: LogsTexts) -> LogRemark {
+    let mark = RemarkMark::Counted(copies.term);
+    let confirmed = copies.confirmed;
+    let shares = confirmed.shares();
+    let shares = Vec::from_iter(shares.map(|(counted, voters)| texts.copies(counted, voters)));
+    let count = match <[String; 2]>::try_from(shares) {
+        Ok(both) => {
+            let (words, counts) = joint_copies(both);
+            return LogRemark::new(mark, &list(&counts, texts.lang()), words);
+        }
+        Err(single) => single.concat(),
     };
 
-    let count = count(voters);
-    let short = list([&count].into_iter().chain(&status), texts.lang());
+    let awaiting_disk = copies.awaiting_disk.intersection(confirmed.voters).len();
+    let status = if copies.is_committed {
+        texts.is_committed().to_owned()
+    } else if awaiting_disk > 0 {
+        texts.await_disks(awaiting_disk)
+    } else {
+        texts.needs(confirmed.needed)
+    };
+
+    let short = list([&count, &status], texts.lang());
     let words = html! {
         <p class="remark copies" title={texts.copies_are()}>
-            <b>{ count }</b>
-            if let Some(status) = status { <small class="needs">{ " " }{ status }</small> }
+            <b>{ count }</b><small class="needs">{ " " }{ status }</small>
         </p>
     };
     LogRemark::new(mark, &short, words)
+}
+
+/// A follower's part in its leader's count. `None` if it has sent no confirmation.
+pub(super) fn confirmation(copies: Copies, id: NodeId, texts: LogsTexts) -> Option<LogRemark> {
+    let words = if copies.confirmed.counted.contains(id) {
+        html! {
+            <p class="remark confirmation" style={term_style(copies.term)}>
+                <b aria-hidden="true">{ "✓" }</b><small>{ texts.is_counted() }</small>
+            </p>
+        }
+    } else if copies.replying.contains(id) {
+        html! { <p class="remark replying"><small>{ texts.reply_on_its_way() }</small></p> }
+    } else {
+        return None;
+    };
+    Some(LogRemark {
+        words,
+        least: 3.0 * SMALL_LETTER,
+        short: None,
+    })
 }
 
 /// Counts only the copies that the leader knows of.

@@ -67,9 +67,14 @@ catalogue! {
         declared_means: "A server has declared these entries committed, but the run does not show that they are.";
         /// In the place of an entry that a message is bringing. Keep it short.
         on_its_way: "on its way";
-        /// The servers that store an entry.
+        /// The servers whose copies of an entry a leader counts.
         copies(stored: usize, servers: usize): "{stored} of {servers}";
         needs(majority: usize): "needs {majority}";
+        /// Under that count, once it is a majority. At most 12 letters.
+        is_committed: "committed" as "after a count";
+        /// Beside the log of a follower whose confirmation the leader has, here and below. Keep both short.
+        is_counted: "counted";
+        reply_on_its_way: "reply on its way";
         /// The servers whose slow disks are still writing the entry. At most 15 letters.
         await_disks(count: usize): "{count} awaits disk" | "{count} await disks" for count;
         /// Under the table on the first screen, here and below. At most 110 letters.
@@ -77,7 +82,7 @@ catalogue! {
         no_op_is(term: Term): "A new leader begins with a no-op, an entry without a write. The {term} is its term: the number of its election.";
         /// The last line of a table that has left these servers out. At most 40 letters besides their names.
         folded_rows(servers: &str): "{servers}: the same as a log above";
-        copies_are: "The servers that store the leader's last entry.";
+        copies_are: "The copies that the leader counts: its own, and those that followers have confirmed.";
         doomed: "will be overwritten";
         other_committed(index: u64): "Another entry {index} is committed";
         /// Beside the first attempt of a write whose retry is saved. Keep it short.

@@ -1,6 +1,6 @@
 //! Decides the place and the form of each message's mark. The drawing, the names and the pointer all use these marks.
 
-use flotilla_app::session::view::{FlightContent, FlightView, RoleView};
+use flotilla_app::session::view::{FlightContent, FlightView};
 use flotilla_simulator::scenario::lesson::PicturePart;
 
 use super::flights::DETAILED_FLIGHTS_MAX;
@@ -8,7 +8,6 @@ use super::frame::Frame;
 use super::layout::{Area, box_distance, overlap};
 use super::signs::LegendSign;
 use super::sizes::Sizes;
-use super::tally::VoteTally;
 use crate::ui::widgets::point::Point;
 
 /// The distance between a mark and the frame around it.
@@ -88,17 +87,18 @@ impl<'a> Frame<'a> {
         flights.retain(|(flight, _)| !flight.is_unsent);
 
         let mut marks = Vec::from_iter(self.arrived_mark());
-        let tallies = if self.scene.is_playing {
+        let counters = if self.scene.is_playing {
             Vec::new()
         } else {
-            self.tallies()
+            self.counter_areas()
         };
         for (flight, progress) in flights {
             let on_way = || self.small_mark(flight, self.travelled(flight, progress));
             if !self.scene.is_playing {
-                let of_client = self.standing_client_mark(flight, progress, &marks, &tallies);
-                marks
-                    .push(of_client.unwrap_or_else(|| self.apart_from(&marks, &tallies, on_way())));
+                let of_client = self.standing_client_mark(flight, progress, &marks, &counters);
+                marks.push(
+                    of_client.unwrap_or_else(|| self.apart_from(&marks, &counters, on_way())),
+                );
                 continue;
             }
 
@@ -181,14 +181,14 @@ impl<'a> Frame<'a> {
         })
     }
 
-    /// While time stands, a client's message also leaves the other messages and the votes uncovered. If it finds no room along
+    /// While time stands, a client's message also leaves the other messages and the counters uncovered. If it finds no room along
     /// its way, it takes the nearest free place.
     fn standing_client_mark(
         &self,
         flight: &'a FlightView,
         progress: f64,
         others: &[FlightMark],
-        tallies: &[VoteTally],
+        counters: &[Area],
     ) -> Option<FlightMark<'a>> {
         self.client_ends(flight)
             .filter(|&(sender, _)| self.has_stand(sender))?;
@@ -196,7 +196,7 @@ impl<'a> Frame<'a> {
             |(width, height): (f64, f64)| (width + 2.0 * FRAME_GAP, height + 2.0 * FRAME_GAP);
         let mut taken = Vec::from_iter(others.iter().map(|mark| (mark.middle, framed(mark.size))));
         taken.extend(self.unsent_areas());
-        taken.extend(tallies.iter().map(|tally| tally.area));
+        taken.extend(counters);
 
         self.client_mark(flight, progress, &taken).or_else(|| {
             let mark = self.mark(flight, progress, self.layout.sizes);
@@ -288,13 +288,8 @@ impl<'a> Frame<'a> {
     }
 
     fn is_off_stars(&self, mark: &FlightMark, gap: f64) -> bool {
-        let sizes = self.layout.sizes;
-        let servers = self.scene.servers.iter().zip(&self.layout.seats);
-        let mut leaders = servers.filter(|(server, _)| server.node.role == RoleView::Leader);
-        leaders.all(|(_, seat)| {
-            let star = seat.moved(0.0, sizes.ring() - sizes.radius(1.0));
-            mark.distance(star) >= 13.0 * sizes.unit + gap
-        })
+        let reach = 13.0 * self.layout.sizes.unit + gap;
+        self.stars().all(|(_, star)| mark.distance(star) >= reach)
     }
 
     fn is_off_tags(&self, mark: &FlightMark) -> bool {
@@ -332,16 +327,16 @@ impl<'a> Frame<'a> {
     fn apart_from(
         &self,
         others: &[FlightMark<'a>],
-        tallies: &[VoteTally],
+        counters: &[Area],
         mark: FlightMark<'a>,
     ) -> FlightMark<'a> {
         let is_free = |mark: &FlightMark<'a>| {
             let is_under = |other: &FlightMark| {
                 mark.lies_on(other) || other.has_arrived && mark.overlaps(other)
             };
-            let is_under_votes = |tally: &VoteTally| tally.covers(mark.middle, mark.size);
+            let is_under_counter = |&area: &Area| overlap(area, (mark.middle, mark.size)) > 0.0;
             !others.iter().any(is_under)
-                && !tallies.iter().any(is_under_votes)
+                && !counters.iter().any(is_under_counter)
                 && self.is_off_tags(mark)
                 && self.is_off_stars(mark, 3.0)
         };

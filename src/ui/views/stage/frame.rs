@@ -1,13 +1,17 @@
 //! One function, [`Frame::draw`], draws the whole stage. The page, saved pictures and print all use it.
 
+use std::f64::consts::PI;
+
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::{FlightView, LostFlight, RequestSender, Scene, SceneServer};
+use flotilla_app::session::view::{
+    FlightView, LostFlight, RequestSender, RoleView, Scene, SceneServer,
+};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::{LegEnd, Outcome, RequestState};
 use flotilla_text::i18n::Lang;
 
-use super::layout::{Area, Curve, FEW_SERVERS, Layout, PHONE_WIDTH, group_of};
+use super::layout::{Area, Curve, LabelPlace, Layout, PHONE_WIDTH, group_of};
 use super::marks::Brush;
 use super::motion::{MotionOrigin, Motions, Mover};
 use super::server::ServerBrush;
@@ -16,8 +20,12 @@ use super::spotlight::StageThing;
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::point::Point;
 
+/// The width of a line from a leader to a follower. It recedes behind the messages.
+const LEADER_LINE: f64 = 0.75;
 /// With more links that have their own latency, only the hovered link names it.
 const LATENCIES_MAX: usize = 3;
+/// A star leans outwards by this angle from the top or the bottom of its disc.
+const CROWN_LEAN: f64 = 0.45;
 /// The bar of a cut link stands at this part of the link, from the server that cannot send.
 const BAR: f64 = 0.16;
 
@@ -90,7 +98,6 @@ impl Frame<'_> {
             pen,
             sizes: self.layout.sizes,
         };
-        let arrival = |to, from| self.way(LegEnd::Node(from), LegEnd::Node(to)).at(1.0);
         let server = |(server, &centre)| ServerBrush {
             brush,
             server,
@@ -98,8 +105,7 @@ impl Frame<'_> {
             now: scene.now,
             motions: self.motions,
             hidden: scene.hidden,
-            arrival: &arrival,
-            lang: self.lang,
+            crown: self.crown(server, centre),
         };
         let servers = Vec::from_iter(scene.servers.iter().zip(&self.layout.seats).map(server));
 
@@ -144,13 +150,43 @@ impl Frame<'_> {
         each(&|server| server.disc());
         each(&|server| server.name(self.line_in_disc(server.server)));
         each(&|server| self.write_label(brush, self.layout.position_of(server.id())));
-        let tallies = self.tallies();
-        each(&|server| server.insignia(tallies[self.layout.position_of(server.id())]));
+        each(&|server| server.insignia());
         for server in servers {
             if server.server.acquaintance.is_some() {
                 server.question_mark(self.layout.centre);
             }
         }
+    }
+
+    /// The angle from the top at which a server's star sits: on the outer rim, away from its messages and its label.
+    fn crown(&self, server: &SceneServer, seat: Point) -> f64 {
+        let layout = self.layout;
+        // A badge or a button may stand below the disc.
+        if !layout.sizes.has_labels || server.offers_write {
+            return 0.0;
+        }
+
+        let is_low = seat.y > layout.centre.y + 1.0;
+        let is_upright = (seat.x - layout.centre.x).abs() < 1.0;
+        let angle = match layout.label_place(seat) {
+            LabelPlace::Above => 0.0,
+            LabelPlace::Beneath => PI / 2.0,
+            LabelPlace::Beside if is_upright => 0.0,
+            LabelPlace::Beside if is_low => PI - CROWN_LEAN,
+            LabelPlace::Beside => CROWN_LEAN,
+        };
+        layout.side(seat) * angle
+    }
+
+    /// The middle of each leader's star.
+    pub fn stars(&self) -> impl Iterator<Item = (&SceneServer, Point)> {
+        let sizes = self.layout.sizes;
+        let servers = self.scene.servers.iter().zip(&self.layout.seats);
+        let leaders = servers.filter(|(server, _)| server.node.role == RoleView::Leader);
+        leaders.map(move |(server, &seat)| {
+            let rim = sizes.radius(1.0) - sizes.ring();
+            (server, seat.polar(self.crown(server, seat), rim))
+        })
     }
 
     /// `true` on half a phone, where tags and notes would cover the ring. The caption of a figure may need them.
@@ -282,17 +318,12 @@ impl Frame<'_> {
         } in &scene.servers
         {
             let grown = self.motions.eased(Mover::Lines(node.id));
-            let width = if scene.servers.len() > FEW_SERVERS {
-                1.0
-            } else {
-                2.0
-            };
             for follower in followers
                 .iter()
                 .filter(|&follower| grown > 0.0 && group(follower) == group(node.id))
             {
                 pen.curve(self.server_link(node.id, follower).part(0.0, grown).0)
-                    .stroke(theme.line(node.term), width);
+                    .stroke(&theme.idle, LEADER_LINE);
             }
         }
     }

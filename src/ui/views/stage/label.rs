@@ -8,8 +8,9 @@ use flotilla_simulator::sim::{ClockRate, LegEnd, SpanRange};
 use flotilla_text::i18n::{Lang, line_pieces, say, width_in_letters};
 use itertools::join;
 
+use super::counter::places_width;
 use super::frame::{Frame, side_number};
-use super::layout::{FEW_SERVERS, LabelPlace};
+use super::layout::{Area, FEW_SERVERS, LabelPlace};
 use super::marks::Brush;
 use super::sizes::{LETTER_WIDTH, Sizes};
 use super::texts::SceneTexts;
@@ -22,6 +23,8 @@ use crate::ui::widgets::theme::Theme;
 const LINE: f64 = 1.3;
 /// The room for the chevron after the first line, at text size 1.
 const CHEVRON: f64 = 1.6;
+/// The gap above and below a counter's places, at text size 1.
+const PLACES_MARGIN: f64 = 0.15;
 /// The lines of a column beneath a disc.
 const COLUMN_LINES: usize = 2;
 
@@ -40,12 +43,16 @@ enum LineKind {
     Side,
     /// A press on these words restarts the server.
     Restart,
+    /// A counter's row with so many places. It has no text.
+    Places(usize),
+    /// A counter's numbers.
+    Count,
 }
 
 impl LineKind {
     fn colour(self, theme: &Theme) -> &str {
         match self {
-            Self::Role | Self::Note => &theme.ink,
+            Self::Role | Self::Note | Self::Places(_) | Self::Count => &theme.ink,
             Self::Term(term) => theme.deep(term),
             Self::Fault => &theme.bad,
             Self::Side => &theme.accent,
@@ -57,9 +64,13 @@ impl LineKind {
         match self {
             Self::Role => Font::Bold(sizes.text + 1.0),
             Self::Follower => Font::Plain(sizes.text + 1.0),
-            Self::Term(_) | Self::Note | Self::Fault | Self::Side | Self::Restart => {
-                Font::Plain(sizes.text)
-            }
+            Self::Count => Font::Bold(sizes.text),
+            Self::Term(_)
+            | Self::Note
+            | Self::Fault
+            | Self::Side
+            | Self::Restart
+            | Self::Places(_) => Font::Plain(sizes.text),
         }
     }
 }
@@ -68,6 +79,8 @@ type LabelLine = (String, LineKind);
 
 pub(super) struct ServerLabel {
     lines: Vec<LabelLine>,
+    /// The index of the counter's first line. The lines from there on open no menu.
+    counter: usize,
     /// Level with the first line, and as far from the seat as the disc's edge.
     start: Point,
     /// Beneath the disc, further lines form a second column.
@@ -107,15 +120,21 @@ impl Frame<'_> {
         self.layout.sizes.in_disc(width_in_letters(&longest))
     }
 
-    /// Writes the label of the server at this position. A stage without room for labels has only a badge with the first note.
+    /// Writes the label of the server at this position. A stage without room for labels has only a badge: with the count, or else
+    /// with the first note.
     pub fn write_label(&self, brush: Brush, position: usize) {
         let sizes = brush.sizes;
-        if sizes.has_labels {
-            return self.label(position).draw(brush, self.attention.has_menus);
-        }
-
         let server = &self.scene.servers[position];
-        if sizes.has_commands()
+        if sizes.has_labels {
+            let label = self.label(position);
+            label.draw(brush, self.attention.has_menus);
+            if let Some((counter, left)) = server.counter.zip(label.left_of_places()) {
+                self.draw_places(brush, server, counter, left);
+            }
+        } else if let Some(counter) = server.counter {
+            let (middle, words) = self.counter_badge(position, counter);
+            brush.badge(middle, &words, &brush.pen.theme.ink);
+        } else if sizes.has_commands()
             && !self.is_tiny()
             && self.scene.servers.len() <= FEW_SERVERS
             && let Some((text, kind)) = self.notes(server).first()
@@ -132,7 +151,9 @@ impl Frame<'_> {
         let server = &self.scene.servers[position];
         let seat = layout.seats[position];
         let place = layout.label_place(seat);
-        let lines = self.lines(server, seat);
+        let mut lines = self.lines(server, seat);
+        let counter = lines.len();
+        lines.extend(self.counter_lines(server, seat));
 
         let middle = layout.label(seat);
         let line = LINE * sizes.text;
@@ -148,7 +169,9 @@ impl Frame<'_> {
             ),
             // Lines after the third go downwards. The stage's lower edge pushes them up.
             LabelPlace::Beside => {
-                let top = middle.y - line / 2.0 * (count - 1.0).min(2.0);
+                // A lone role keeps its place while its counter comes and goes.
+                let centred = if counter == 1 { 1.0 } else { count };
+                let top = middle.y - line / 2.0 * (centred - 1.0).min(2.0);
                 let top = top.min(layout.size.1 - line * (count - 0.5));
                 let radius = sizes.radius(self.motions.size(server));
                 (Point::new(seat.x + outwards * radius, top), outwards)
@@ -161,6 +184,7 @@ impl Frame<'_> {
         };
         ServerLabel {
             lines,
+            counter,
             start,
             place,
             side,
@@ -233,6 +257,34 @@ impl Frame<'_> {
         lines
     }
 
+    /// The places need a single majority, and room for all of them.
+    fn counter_lines(&self, server: &SceneServer, seat: Point) -> Vec<LabelLine> {
+        let Some(counter) = server.counter else {
+            return Vec::new();
+        };
+        let layout = self.layout;
+        let sizes = layout.sizes;
+        let width = match layout.label_place(seat) {
+            LabelPlace::Beside => {
+                let edge = if layout.side(seat) < 0.0 {
+                    seat.x
+                } else {
+                    layout.size.0 - seat.x
+                };
+                edge - sizes.radius(1.0) - 2.0
+            }
+            LabelPlace::Above | LabelPlace::Beneath => sizes.label().0,
+        };
+
+        let needed = counter.quorums.needed;
+        let has_places = !counter.quorums.is_joint() && places_width(needed, sizes) <= width;
+        let places = has_places.then(|| (String::new(), LineKind::Places(needed)));
+        let letters = (width / sizes.text / LETTER_WIDTH).round() as usize;
+        let counts = self.count_lines(counter, server.node.role, letters);
+        let counts = counts.into_iter().map(|line| (line, LineKind::Count));
+        places.into_iter().chain(counts).collect()
+    }
+
     /// The most important comes first.
     fn notes(&self, server: &SceneServer) -> Vec<LabelLine> {
         if let Some(acquaintance) = server.acquaintance {
@@ -280,10 +332,10 @@ impl ServerLabel {
         } else {
             Anchor::Start
         };
-        for (number, (text, kind)) in self.lines.iter().enumerate() {
-            let at = self
-                .line_start(number)
-                .moved(self.side * self.gap(text, number == 0 && has_menu), 0.0);
+        let worded = self.lines.iter().enumerate();
+        for (number, line @ (text, kind)) in worded.filter(|(_, (text, _))| !text.is_empty()) {
+            let gap = self.gap(width_of(line, sizes), number == 0 && has_menu);
+            let at = self.line_start(number).moved(self.side * gap, 0.0);
             pen.write_at(anchor, text, at, kind.font(sizes), kind.colour(pen.theme));
         }
 
@@ -291,8 +343,8 @@ impl ServerLabel {
             let end = self
                 .lines
                 .first()
-                .map_or(self.gap("", true), |(text, kind)| {
-                    self.gap(text, true) + pen.measure(text, kind.font(sizes))
+                .map_or(self.gap(0.0, true), |line @ (text, kind)| {
+                    self.gap(width_of(line, sizes), true) + pen.measure(text, kind.font(sizes))
                 });
             let chevron = self.start.moved(self.side * (end + 0.7 * sizes.text), 0.0);
             let (colour, width) = match self.lines.first() {
@@ -304,11 +356,41 @@ impl ServerLabel {
         }
     }
 
+    fn line_area(&self, number: usize) -> Area {
+        let width = width_of(&self.lines[number], self.sizes);
+        let across = self.side * (self.gap(width, false) + width / 2.0);
+        let middle = self.line_start(number).moved(across, 0.0);
+        (middle, (width, LINE * self.sizes.text))
+    }
+
+    /// The left end of the counter's places.
+    fn left_of_places(&self) -> Option<Point> {
+        let (_, LineKind::Places(_)) = self.lines.get(self.counter)? else {
+            return None;
+        };
+        let (middle, (width, _)) = self.line_area(self.counter);
+        Some(middle.moved(-width / 2.0, 0.0))
+    }
+
+    pub fn counter_area(&self) -> Option<Area> {
+        let areas = (self.counter..self.lines.len()).map(|number| self.line_area(number));
+        areas.reduce(around)
+    }
+
     /// A second column with more than two lines grows upwards.
     fn line_start(&self, number: usize) -> Point {
         let line = LINE * self.sizes.text;
         if self.place != LabelPlace::Beneath || number < COLUMN_LINES {
-            return self.start.moved(0.0, line * number as f64);
+            // The places are higher than letters, and need a margin.
+            let before = self.lines.iter().take(number + 1);
+            let mut places = before.enumerate();
+            let margins = match places.find(|(_, (_, kind))| matches!(kind, LineKind::Places(_))) {
+                Some((row, _)) if row < number => 2.0,
+                Some(_) => 1.0,
+                None => 0.0,
+            };
+            let margin = margins * PLACES_MARGIN * self.sizes.text;
+            return self.start.moved(0.0, line * number as f64 + margin);
         }
 
         let above = COLUMN_LINES.max(self.lines.len().saturating_sub(COLUMN_LINES));
@@ -319,19 +401,19 @@ impl ServerLabel {
     }
 
     /// The gap before a line has room for an outline around the disc. It shrinks if the line would leave the stage.
-    fn gap(&self, line: &str, has_chevron: bool) -> f64 {
+    fn gap(&self, width: f64, has_chevron: bool) -> f64 {
         if self.place != LabelPlace::Beside {
             return 0.0;
         }
         let chevron = if has_chevron { CHEVRON } else { 0.0 };
-        let width = (LETTER_WIDTH * width_in_letters(line) as f64 + chevron) * self.sizes.text;
+        let width = width + chevron * self.sizes.text;
         (self.room - width - 2.0).clamp(0.0, 8.0 * self.sizes.unit.max(1.0))
     }
 
     /// The words that open the menu, and those that restart the server.
     pub fn boxes(&self) -> (LabelBox, Option<LabelBox>) {
-        let count = self.lines.len();
-        let lines = self.lines.iter();
+        let count = self.counter;
+        let lines = self.lines[..count].iter();
         let before_restart = lines
             .take_while(|(_, kind)| *kind != LineKind::Restart)
             .count();
@@ -367,12 +449,30 @@ impl ServerLabel {
 
 /// The width of the first column beneath a disc. It includes the chevron, and the gap before the second column.
 fn first_column_width(lines: &[LabelLine], sizes: Sizes) -> f64 {
-    let widths = lines.iter().take(COLUMN_LINES).map(|(text, kind)| {
+    let widths = lines.iter().take(COLUMN_LINES).map(|line @ (_, kind)| {
         let is_role = matches!(kind, LineKind::Role | LineKind::Follower);
         let chevron = if is_role { CHEVRON } else { 0.0 };
-        LETTER_WIDTH * width_in_letters(text) as f64 + chevron
+        width_of(line, sizes) + chevron * sizes.text
     });
-    (widths.fold(0.0, f64::max) + 0.6) * sizes.text
+    widths.fold(0.0, f64::max) + 0.6 * sizes.text
+}
+
+fn width_of((text, kind): &LabelLine, sizes: Sizes) -> f64 {
+    if let LineKind::Places(needed) = *kind {
+        places_width(needed, sizes)
+    } else {
+        LETTER_WIDTH * width_in_letters(text) as f64 * sizes.text
+    }
+}
+
+/// The smallest area that contains both.
+fn around((one, one_size): Area, (other, other_size): Area) -> Area {
+    let left = (one.x - one_size.0 / 2.0).min(other.x - other_size.0 / 2.0);
+    let right = (one.x + one_size.0 / 2.0).max(other.x + other_size.0 / 2.0);
+    let top = (one.y - one_size.1 / 2.0).min(other.y - other_size.1 / 2.0);
+    let bottom = (one.y + one_size.1 / 2.0).max(other.y + other_size.1 / 2.0);
+    let middle = Point::new(left.midpoint(right), top.midpoint(bottom));
+    (middle, (right - left, bottom - top))
 }
 
 /// The groups of a joint configuration in which the server votes.

@@ -29,7 +29,7 @@ const LOW: f64 = 300.0;
 const SEAT_AND_LABELS: f64 = 190.0;
 /// A narrower stage is that of a phone.
 pub(super) const PHONE_WIDTH: f64 = 430.0;
-/// With more servers, numbers replace the marks of votes, and ways may pass over discs.
+/// With more servers, the ring has no labels, and ways may pass over discs.
 pub(super) const FEW_SERVERS: usize = 9;
 /// A curve's control point lies at such a part of the way to the centre. The first that avoids the servers wins.
 const BENDS: [f64; 6] = [0.0, 0.3, 0.6, 0.9, 1.2, 1.5];
@@ -174,7 +174,7 @@ impl Layout {
             margin
         };
         let client = Point::new(size.0 / 2.0, size.1 - edge - sizes.pill().1 / 2.0);
-        // A star or a row of votes stands above a disc.
+        // A star may stand above a disc.
         let top = radius + 16.0 * sizes.unit + margin / 2.0;
         let bottom = if has_labels_beneath(count, sizes) {
             size.1 - sizes.label().1 - radius

@@ -1,5 +1,5 @@
-//! The small drawings of the stage. Squares carry data, diamonds carry votes, and circles say
-//! "I am here" or "I have it". The colour is always the term.
+//! The small drawings of the stage. Squares carry data, diamonds carry votes, a heart says "I still lead",
+//! and circles say "I am here" or "I have it". The colour is always the term.
 
 use std::f64::consts::TAU;
 
@@ -214,17 +214,26 @@ impl Brush<'_> {
         }
     }
 
-    /// Draws the place of a vote that is still needed.
-    pub fn empty_vote(&self, at: Point, radius: f64) {
+    pub fn full_token(&self, token: Token, at: Point, radius: f64, term: Term) {
         let theme = self.pen.theme;
-        let place = self.outline(Token::Vote, at, radius).fill(&theme.panel);
-        place.dashed(&theme.muted, 1.25, [1.5, 3.0]);
+        self.outline(token, at, radius).fill(theme.deep(term));
+        self.tick(at, radius, &theme.panel);
     }
 
-    pub fn full_token(&self, token: Token, at: Point, radius: f64, term: Term) {
-        let outline = self.outline(token, at, radius).fill(self.colour(term));
-        outline.stroke(self.pen.theme.deep(term), 1.0);
-        self.tick(at, radius, ON_TERM);
+    /// Draws a heart that is twice `radius` wide.
+    fn heart(&self, at: Point, radius: f64, colour: &str) {
+        const CORNERS: u32 = 24;
+        // The usual parametric heart, whose half width is 16.
+        let corners = (0..CORNERS).map(|corner| {
+            let angle = TAU * f64::from(corner) / f64::from(CORNERS);
+            let wave = |times: f64| (times * angle).cos();
+            let up = 13.0 * wave(1.0) - 5.0 * wave(2.0) - 2.0 * wave(3.0) - wave(4.0);
+            (16.0 * angle.sin().powi(3), -up - 2.0)
+        });
+        self.pen
+            .shape(at, radius / 16.0, corners)
+            .close()
+            .fill(colour);
     }
 
     pub fn hollow_token(&self, token: Token, at: Point, radius: f64, term: Term) {
@@ -294,7 +303,18 @@ impl Brush<'_> {
             FlightContent::Vote { pre, granted } => {
                 self.answer(Token::Vote, at, 9.0 * unit, term, [granted, pre]);
             }
-            FlightContent::Heartbeat | FlightContent::InTable => {
+            FlightContent::Heartbeat { commits: false } => {
+                self.heart(at, 8.0 * unit, theme.deep(term));
+            }
+            // It is filled like a committed entry.
+            FlightContent::Heartbeat { commits: true } => {
+                let side = 22.0 * unit;
+                pen.rounded(at, (side, side), side / 4.0)
+                    .fill(self.colour(term))
+                    .stroke(theme.deep(term), 1.0);
+                self.heart(at, 7.0 * unit, ON_TERM);
+            }
+            FlightContent::InTable => {
                 _ = pen
                     .circle(at, 5.0 * unit)
                     .fill(self.colour(term))
@@ -315,7 +335,10 @@ impl Brush<'_> {
                 self.bundle(at.moved(size.0 / 2.0, 0.0), chips, count);
             }
             FlightContent::Appended { is_news: false, .. } => {
-                _ = pen.circle(at, 3.5 * unit).fill(self.colour(term));
+                _ = pen
+                    .circle(at, 3.5 * unit)
+                    .fill(&theme.panel)
+                    .stroke(theme.deep(term), 1.25);
             }
             FlightContent::Appended { result, .. } => {
                 stored(matches!(result, AppendResult::Matched { .. }));

@@ -41,7 +41,7 @@ pub(super) struct MessageButton {
 }
 
 impl Frame<'_> {
-    /// Moves each waiting message to the nearest place at which its button covers no other, and no votes.
+    /// Moves each waiting message to the nearest place at which its button covers no other, and no counter.
     pub fn nudges(&self) -> Vec<(u64, Point)> {
         let mut waiting = Vec::from_iter(self.scene.unsent().map(|(flight, _)| flight));
         waiting.sort_by_key(|flight| flight.id);
@@ -57,7 +57,7 @@ impl Frame<'_> {
         }
 
         let mut taken = Vec::from_iter(self.arrived_mark().map(|mark| (mark.middle, mark.size)));
-        taken.extend(self.tallies().iter().map(|tally| tally.area));
+        taken.extend(self.counter_areas());
         let mut nudges = Vec::new();
         for flight in waiting {
             let resting_place = self.spot(flight, flight.resting_place.unwrap_or_default());
@@ -147,27 +147,27 @@ impl Frame<'_> {
             && self.scene.servers.iter().zip(&layout.seats).all(is_off)
     }
 
-    /// `true` if a button here covers a server's label, or the star or the votes above it.
+    /// `true` if a button here covers a server's label or a star.
     pub fn covers_words(&self, place: Point, size: (f64, f64)) -> bool {
         let sizes = self.layout.sizes;
-        self.scene
-            .servers
-            .iter()
-            .zip(&self.layout.seats)
-            .any(|(server, &seat)| {
-                let radius = sizes.radius(self.motions.size(server));
-                let has_crown = server.votes.is_some() || server.node.role == RoleView::Leader;
-                let crown = (seat.moved(0.0, -radius), (1.5 * radius, 32.0 * sizes.unit));
-                let is_down = server.node.role == RoleView::Down;
-                let label = if is_down || server.is_stranded || server.vote.is_some() {
-                    self.layout.longest_label(seat)
-                } else {
-                    (self.layout.label(seat), sizes.label())
-                };
+        let covers_label = |(server, &seat): (&SceneServer, &Point)| {
+            let is_long = server.node.role == RoleView::Down
+                || server.is_stranded
+                || server.vote.is_some()
+                || server.counter.is_some();
+            let label = if is_long {
+                self.layout.longest_label(seat)
+            } else {
+                (self.layout.label(seat), sizes.label())
+            };
+            !are_apart((place, size), label)
+        };
 
-                has_crown && !are_apart((place, size), crown)
-                    || sizes.has_labels && !are_apart((place, size), label)
-            })
+        let star = (28.0 * sizes.unit, 28.0 * sizes.unit);
+        let mut stars = self.stars();
+        let mut servers = self.scene.servers.iter().zip(&self.layout.seats);
+        stars.any(|(_, middle)| !are_apart((place, size), (middle, star)))
+            || sizes.has_labels && servers.any(covers_label)
     }
 
     pub fn message_buttons(&self) -> Vec<MessageButton> {

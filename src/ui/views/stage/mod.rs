@@ -8,6 +8,7 @@
 mod client_card;
 mod clients;
 mod commit_note;
+mod counter;
 mod cover;
 mod decision;
 mod figure;
@@ -35,7 +36,6 @@ mod sizes;
 mod spotlight;
 mod stands;
 mod still;
-mod tally;
 mod target;
 pub(crate) mod texts;
 mod timer_note;

@@ -3,7 +3,7 @@
 //! picture after a jump, with reduced motion, and in a saved file.
 
 use flotilla_app::session::view::{
-    FlightContent, FlightView, Label, Quorums, RequestSender, RoleView, Scene, SceneServer,
+    FlightContent, FlightView, Label, RequestSender, RoleView, Scene, SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
 use flotilla_simulator::sim::LegEnd;
@@ -37,10 +37,8 @@ pub(super) enum Mover {
     /// A new leader's lines grow.
     Lines(NodeId),
     Timer(NodeId),
-    /// The vote with this number flies into its place.
-    Vote(NodeId, usize),
-    /// A full row of votes stays for a moment.
-    FullRow(NodeId),
+    /// The reply of the second server drops into the counter of the first.
+    Counted(NodeId, NodeId),
     /// A ring runs out from a server whose log has grown, while the entry slides into its row.
     Ring(NodeId),
     /// The message with this number breaks.
@@ -55,8 +53,6 @@ pub(super) enum MotionOrigin {
     None,
     Number(f64),
     Role(RoleView, Term),
-    Voter(NodeId),
-    Votes(Quorums),
     Layout(Box<Layout>),
     /// A message, and the part of its way that it covered.
     Flight(FlightView, f64),
@@ -235,7 +231,7 @@ impl Motions {
             }
 
             self.follow_role(old, server);
-            self.follow_votes(old, server, &before.flights);
+            self.follow_counter(old, server);
             if server.last_index > old.last_index && !scene.is_under_load {
                 self.start(Mover::Ring(server.node.id), MotionOrigin::None, SPREAD);
             }
@@ -243,6 +239,10 @@ impl Motions {
     }
 
     fn follow_requests(&mut self, before: &Scene, scene: &Scene) {
+        // At the automatic speed, the scene itself shows a request on its way.
+        if before.travelled.or(scene.travelled).is_some() {
+            return;
+        }
         let Some((before, client)) = before.client.as_ref().zip(scene.client.as_ref()) else {
             return;
         };
@@ -291,7 +291,6 @@ impl Motions {
         }
 
         let origin = MotionOrigin::Role(was, before.node.term);
-        self.stop(Mover::FullRow(id));
         if is == RoleView::Leader {
             // The last vote lands first.
             self.start_after(COUNT, Mover::Role(id), origin, CHANGE);
@@ -304,35 +303,14 @@ impl Motions {
         }
     }
 
-    fn follow_votes(&mut self, before: &SceneServer, server: &SceneServer, replies: &[FlightView]) {
+    fn follow_counter(&mut self, before: &SceneServer, server: &SceneServer) {
         let id = server.node.id;
-        let Some(old) = before.votes else {
-            return;
-        };
-        if before.node.term != server.node.term {
-            return;
-        }
-
-        let counted = old.counted.len();
-        if server.node.role == RoleView::Leader {
-            // The new scene no longer counts. The last voter's reply has just left the flights.
-            let arrived = replies.iter().filter(|reply| reply.to == LegEnd::Node(id));
-            let last = match arrived
-                .min_by_key(|reply| reply.arrives)
-                .map(|reply| reply.from)
-            {
-                Some(LegEnd::Node(voter)) => voter,
-                _ => id,
-            };
-            self.start(Mover::Vote(id, counted), MotionOrigin::Voter(last), COUNT);
-            self.start(Mover::FullRow(id), MotionOrigin::Votes(old), COUNT + CHANGE);
-        } else if let Some(new) = server.votes {
-            for (place, voter) in new.counted.difference(old.counted).iter().enumerate() {
-                self.start(
-                    Mover::Vote(id, counted + place),
-                    MotionOrigin::Voter(voter),
-                    COUNT,
-                );
+        if let Some((old, new)) = before.counter.zip(server.counter)
+            && (old.of, before.node.term) == (new.of, server.node.term)
+        {
+            let arrived = new.quorums.counted.difference(old.quorums.counted);
+            for sender in arrived.iter().filter(|&sender| sender != id) {
+                self.start(Mover::Counted(id, sender), MotionOrigin::None, COUNT);
             }
         }
     }
@@ -398,12 +376,14 @@ step = [
             before = scene;
         }
         let story = [
-            Mover::Vote(leader, 1),
+            Mover::Lines(leader),
             Mover::Ring(NodeId::from_index(1)),
             Mover::Star(leader),
         ];
         let firsts = story.map(|mover| seen.iter().position(|seen| *seen == mover));
         assert!(firsts[0].is_some() && firsts.is_sorted(), "{firsts:?}");
+        let is_counted = |mover: &Mover| matches!(*mover, Mover::Counted(by, _) if by == leader);
+        assert!(seen[..firsts[1].unwrap()].iter().any(is_counted));
         session.act(Act::PreviousEvent).unwrap();
         assert!(session.scene(None).take != before.take);
     }

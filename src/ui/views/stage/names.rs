@@ -60,7 +60,7 @@ impl BurstName<'_> {
                 &self.text,
                 self.middle,
                 Font::Plain(text_size),
-                &pen.theme.muted,
+                &pen.theme.ink,
             );
         }
     }
@@ -82,7 +82,8 @@ impl<'a> Frame<'a> {
         let scene = self.scene;
         let mut carriers = Vec::from_iter(&scene.arrived);
         let is_hidden = scene.hidden.has(PicturePart::RpcNames) || !self.layout.sizes.has_labels;
-        if !is_hidden && !scene.is_waiting && scene.flights.len() <= DETAILED_FLIGHTS_MAX {
+        let is_waiting = scene.is_waiting || scene.travelled.is_some();
+        if !is_hidden && !is_waiting && scene.flights.len() <= DETAILED_FLIGHTS_MAX {
             carriers.extend(self.selected_message());
             let named = Vec::from_iter(carriers.iter().copied().map(burst));
             let mut others = self.carriers();
@@ -127,9 +128,18 @@ impl<'a> Frame<'a> {
 
         // The entries of a load are a stream, in which a name would flicker.
         let is_stream = is_replication && scene.is_under_load && scene.is_playing;
-        // So would the name of a heartbeat, unless time stands.
-        let is_still_heartbeat = flight.content == FlightContent::Heartbeat && !scene.is_playing;
-        flight.kind.is_some() && (!flight.is_routine || is_still_heartbeat) && !is_stream
+        // So would the name of every heartbeat.
+        let is_named_heartbeat = match flight.content {
+            FlightContent::Heartbeat { .. } if !scene.is_playing => true,
+            FlightContent::Heartbeat { commits } => {
+                scene.names_heartbeats || commits && !scene.is_under_load
+            }
+            _ => false,
+        };
+        flight.kind.is_some()
+            && (!flight.is_routine || is_named_heartbeat)
+            && !is_stream
+            && !scene.is_needless(flight)
     }
 
     /// Returns the message of each burst that comes from the deciding server, or else has the longest way, and so the
@@ -162,17 +172,28 @@ impl<'a> Frame<'a> {
         carriers
     }
 
-    /// The room of everything with words that [`Self::is_clear`] does not know: tags, entries, votes and badges.
+    /// The room of everything with words that [`Self::is_clear`] does not know: tags, entries, counters and badges.
     fn worded_areas(&self, marks: &[FlightMark]) -> Vec<Area> {
         let layout = self.layout;
         let worded = marks.iter().filter(|mark| mark.has_words());
 
         let mut areas = Vec::from_iter(worded.map(|mark| (mark.middle, mark.size)));
         areas.extend(self.unsent_areas());
-        areas.extend(self.tallies().iter().map(|tally| tally.area));
+        areas.extend(self.counter_areas());
         areas.extend(self.latency_badges());
         areas.push((layout.client, layout.sizes.pill()));
         areas
+    }
+
+    fn heartbeat_name(&self, commits: bool) -> &'static str {
+        let texts = SceneTexts::new(self.lang);
+        if commits {
+            texts.heartbeat_commits()
+        } else if self.scene.names_heartbeats {
+            texts.heartbeat_leads()
+        } else {
+            texts.heartbeat()
+        }
     }
 
     /// The name travels beside its message. It covers no server, no other words and, if possible, no message.
@@ -188,6 +209,8 @@ impl<'a> Frame<'a> {
         let is_stressed = own.is_some_and(|mark| mark.has_arrived);
         let text = Rc::<str>::from(if is_stressed {
             name_with_indices(flight, self.lang)?
+        } else if let FlightContent::Heartbeat { commits } = flight.content {
+            self.heartbeat_name(commits).to_owned()
         } else {
             message_name(flight, self.lang)?.to_owned()
         });
@@ -252,7 +275,9 @@ impl<'a> Frame<'a> {
 fn name_with_indices(flight: &FlightView, lang: Lang) -> Option<String> {
     let kind = flight.kind?.name();
     match &flight.content {
-        FlightContent::Heartbeat | FlightContent::Entries { count: 1, .. } => Some(kind.to_owned()),
+        FlightContent::Heartbeat { .. } | FlightContent::Entries { count: 1, .. } => {
+            Some(kind.to_owned())
+        }
         FlightContent::Entries { chips, count } => {
             let last = chips.iter().flatten().next_back()?.index;
             let indices = format!("{}–{last}", last + 1 - *count as u64);
@@ -266,7 +291,7 @@ fn name_with_indices(flight: &FlightView, lang: Lang) -> Option<String> {
 pub(super) fn message_name(flight: &FlightView, lang: Lang) -> Option<&'static str> {
     let texts = SceneTexts::new(lang);
     Some(match flight.content {
-        FlightContent::Heartbeat => texts.heartbeat(),
+        FlightContent::Heartbeat { .. } => texts.heartbeat(),
         FlightContent::Vote {
             pre: false,
             granted: true,

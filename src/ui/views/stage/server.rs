@@ -1,15 +1,12 @@
-//! Draws one server: a disc in the colour of its term, with its name and its timer, and its star or its votes.
+//! Draws one server: a disc in the colour of its term, with its name and its timer, and its star.
 
-use flotilla_app::session::view::{KnownFact, Label, Quorums, RoleView, SceneServer};
+use flotilla_app::session::view::{KnownFact, RoleView, SceneServer};
 use flotilla_raft::{NodeId, Term};
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
-use flotilla_text::i18n::Lang;
 
-use super::marks::{Brush, Token};
+use super::marks::Brush;
 use super::motion::{MotionOrigin, Motions, Mover, ease};
-use super::tally::{VoteTally, vote_radius};
-use super::texts::SceneTexts;
-use crate::ui::widgets::pen::{Anchor, Font};
+use crate::ui::widgets::pen::Font;
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::theme::ON_TERM;
 
@@ -21,9 +18,8 @@ pub(super) struct ServerBrush<'a> {
     pub now: f64,
     pub motions: &'a Motions,
     pub hidden: PictureParts,
-    /// Returns the end of the way from the second server to the first.
-    pub arrival: &'a dyn Fn(NodeId, NodeId) -> Point,
-    pub lang: Lang,
+    /// The angle from the top at which its star sits on the rim.
+    pub crown: f64,
 }
 
 impl ServerBrush<'_> {
@@ -165,13 +161,14 @@ impl ServerBrush<'_> {
         }
     }
 
-    /// Draws the marks on and above the disc. The votes stand at the `tally`.
-    pub fn insignia(&self, tally: VoteTally) {
+    /// Draws the marks on the disc's rim.
+    pub fn insignia(&self) {
         let Brush { pen, sizes } = self.brush;
         let server = self.server;
         let size = self.motions.size(server);
         let leads = server.node.role == RoleView::Leader;
-        let crown = self.centre.moved(0.0, sizes.ring() - self.radius());
+        let rim = self.radius() - sizes.ring();
+        let crown = self.centre.polar(self.crown, rim);
 
         if let Some((_, progress)) = self.motions.get(Mover::Ring(self.id())) {
             let ring = pen.circle(self.centre, self.radius() * (1.0 + 0.4 * ease(progress)));
@@ -181,23 +178,15 @@ impl ServerBrush<'_> {
             });
         }
 
-        match (self.motions.get(Mover::FullRow(self.id())), server.votes) {
-            _ if self.hidden.has(PicturePart::Counts) => {}
-            (Some((&MotionOrigin::Votes(votes), _)), _) => self.votes(votes, tally, Some(size)),
-            (_, Some(votes)) => self.votes(votes, tally, None),
-            _ => {}
-        }
-
         let star = 1.3 * sizes.unit;
         if leads && size > 0.0 {
             self.brush.star(crown, size * star, server.is_stranded);
         } else if let Some((_, progress)) = self.motions.get(Mover::Star(self.id())) {
             // The star rests, then slides off.
             let fall = (1.6 * progress - 0.6).max(0.0);
-            let at = self.centre.polar(
-                1.5 * fall,
-                self.centre.y - crown.y + 12.0 * sizes.unit * fall,
-            );
+            let at = self
+                .centre
+                .polar(self.crown + 1.5 * fall, rim + 12.0 * sizes.unit * fall);
             pen.faint(1.0 - fall * fall, &|| self.brush.star(at, star, true));
         }
 
@@ -212,75 +201,10 @@ impl ServerBrush<'_> {
         }
         if server.is_suspect {
             self.brush.badge(
-                self.centre.polar(-0.8, self.radius() + 3.0),
+                self.centre.polar(self.crown - 0.8, self.radius() + 3.0),
                 "!",
                 &pen.theme.bad,
             );
-        }
-    }
-
-    /// Draws a place for each vote that is needed. `vanished` goes from 0 to 1 once the row is full.
-    fn votes(&self, votes: Quorums, tally: VoteTally, vanished: Option<f64>) {
-        let Brush { pen, sizes } = self.brush;
-        let node = &self.server.node;
-        let radius = vote_radius(sizes);
-        let above = tally.middle;
-        let quorums = votes
-            .each()
-            .map(|(counted, needed)| (vanished.map_or(counted, |_| needed), needed));
-        let vanished = vanished.unwrap_or(0.0);
-
-        if tally.is_badge {
-            let names = if votes.outgoing.is_empty() {
-                ["", ""]
-            } else {
-                [Label::OLD, Label::NEW]
-            };
-            let counts = quorums
-                .zip(names)
-                .map(|((counted, needed), name)| format!("{name} {counted}/{needed}"));
-            let text = Vec::from_iter(counts).join(" · ");
-            return pen.faint(1.0 - vanished, &|| {
-                self.brush.badge(above, text.trim(), &pen.theme.ink)
-            });
-        }
-
-        let (counted, needed) = quorums.last().unwrap_or_default();
-        if tally.has_name {
-            let anchor = if tally.name_side > 0.0 {
-                Anchor::Start
-            } else {
-                Anchor::End
-            };
-            let end = above.moved(tally.name_side * (1.4 * radius * needed as f64 + 3.0), 0.0);
-            let name = SceneTexts::new(self.lang).name_of_votes(node.role);
-            pen.faint(1.0 - vanished, &|| {
-                pen.write_at(anchor, name, end, Font::Plain(sizes.text), &pen.theme.muted)
-            });
-        }
-        for place in 0..needed {
-            let right = (place as f64 - (needed - 1) as f64 / 2.0) * 2.8 * radius;
-            let at = above
-                .moved(right, 0.0)
-                .towards(self.centre.moved(0.0, -self.radius()), vanished);
-            let (from, landed) = match self.motions.get(Mover::Vote(node.id, place)) {
-                Some((&MotionOrigin::Voter(voter), progress)) if voter != node.id => {
-                    ((self.arrival)(node.id, voter), ease(progress))
-                }
-                _ => (at, 1.0),
-            };
-
-            if place >= counted || landed < 1.0 {
-                self.brush.empty_vote(at, radius);
-            }
-            let at = from.towards(at, landed);
-            pen.faint(f64::from(place < counted) - vanished, &|| match node.role {
-                RoleView::PreCandidate { .. } => {
-                    self.brush.hollow_token(Token::Vote, at, radius, node.term);
-                    self.brush.tick(at, radius, &pen.theme.ink);
-                }
-                _ => self.brush.full_token(Token::Vote, at, radius, node.term),
-            });
         }
     }
 }

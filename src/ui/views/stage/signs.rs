@@ -10,7 +10,7 @@ use flotilla_simulator::sim::ClockRate;
 use flotilla_text::i18n::{Lang, catalogue};
 use yew::prelude::*;
 
-use super::marks::{Brush, Token};
+use super::marks::Brush;
 use super::motion::Motions;
 use super::server::ServerBrush;
 use super::sizes::Sizes;
@@ -29,7 +29,7 @@ catalogue! {
         Timer: "election timer: at 0, an election starts";
         Lease: "a lease: until it runs out, the leader serves reads without asking the others";
         Down: "down: its log is kept";
-        Votes: "votes: granted, and still needed";
+        Counter: "the servers that a candidate or a leader has counted, and a place for each one that it still needs";
         Joint: "a decision needs majorities of both the old and the new configuration";
         Suspect: "involved in the reported problem";
         River: "a partition: no server hears the other side";
@@ -42,6 +42,7 @@ catalogue! {
         Granted: "vote granted";
         Refused: "vote refused";
         Heartbeat: "I am still the leader (a heartbeat: AppendEntries without entries)";
+        Commit: "a heartbeat with a new commit index: these entries are committed";
         Echo: "the reply to a heartbeat";
         Entries: "store these entries (AppendEntries)";
         InTable: "an AppendEntries: the table of logs shows what it carries";
@@ -64,7 +65,7 @@ impl LegendSign {
         Self::Timer,
         Self::Lease,
         Self::Down,
-        Self::Votes,
+        Self::Counter,
         Self::Joint,
         Self::Suspect,
     ];
@@ -78,7 +79,8 @@ impl LegendSign {
             FlightContent::Vote { granted: false, .. } => Self::Refused,
             FlightContent::Vote { pre: true, .. } => Self::Promise,
             FlightContent::Vote { pre: false, .. } => Self::Granted,
-            FlightContent::Heartbeat => Self::Heartbeat,
+            FlightContent::Heartbeat { commits: false } => Self::Heartbeat,
+            FlightContent::Heartbeat { commits: true } => Self::Commit,
             FlightContent::InTable => Self::InTable,
             FlightContent::Entries { .. } => Self::Entries,
             FlightContent::Appended { is_news: false, .. } => Self::Echo,
@@ -117,9 +119,9 @@ impl LegendSign {
             Self::Timer => sample_disc(pen, at, RoleView::Follower, term),
             Self::Lease => sample_disc(pen, at, RoleView::Leader, term),
             Self::Down => sample_disc(pen, at, RoleView::Down, term),
-            Self::Votes => {
-                brush.full_token(Token::Vote, at.moved(-9.0, 0.0), 6.5, term);
-                brush.empty_vote(at.moved(9.0, 0.0), 6.5);
+            Self::Counter => {
+                brush.taken_place(at.moved(-13.0, 0.0), "S1", term, false);
+                brush.empty_place(at.moved(13.0, 0.0));
             }
             Self::Joint => brush.badge(at, Label::OLD, &theme.ink),
             Self::Suspect => brush.badge(at, "!", &theme.bad),
@@ -186,7 +188,6 @@ fn sample_disc(pen: &Pen, at: Point, role: RoleView, term: Term) {
         sizes: Sizes::without_text(0.33),
     };
     let motions = &Motions::default();
-    let arrival = &|_, _| at;
     ServerBrush {
         brush,
         server,
@@ -194,8 +195,7 @@ fn sample_disc(pen: &Pen, at: Point, role: RoleView, term: Term) {
         now: 3.0,
         motions,
         hidden: PictureParts::default(),
-        arrival,
-        lang: Lang::English,
+        crown: 0.0,
     }
     .disc();
 }
@@ -230,7 +230,8 @@ fn sample_contents(term: Term) -> impl Iterator<Item = FlightContent> {
         vote(false, false),
         FlightContent::RequestVote { pre: true },
         vote(true, true),
-        FlightContent::Heartbeat,
+        FlightContent::Heartbeat { commits: false },
+        FlightContent::Heartbeat { commits: true },
         stored(false),
         FlightContent::Entries {
             chips: [Some(chip), None, None],

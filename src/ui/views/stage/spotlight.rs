@@ -54,6 +54,8 @@ impl Frame<'_> {
             StageThing::Flight(flight) if self.scene.is_waiting => {
                 self.scene.arrived.as_ref() == Some(flight)
             }
+            StageThing::Flight(flight) if self.scene.travelled.is_some() => flight.is_instant(),
+            StageThing::Flight(flight) if self.scene.is_needless(flight) => false,
             _ if spotlight.servers.is_empty() && spotlight.parts.is_empty() => true,
             StageThing::Disc(id) => {
                 is_named(LegEnd::Node(id))
@@ -118,9 +120,11 @@ impl Frame<'_> {
                 .find(|brush| brush.server.node.role != RoleView::Down)
                 .map(disc)
         } else if has(PicturePart::Counts) {
-            let server = named.clone().find(|brush| brush.server.votes.is_some())?;
-            let (middle, (width, _)) = self.tallies()[self.layout.position_of(server.id())].area;
-            Some((middle, width / 2.0))
+            // The counter stands beyond its disc, as the arrow sees it.
+            let mut counting = named.clone();
+            counting
+                .find(|brush| brush.server.counter.is_some())
+                .map(disc)
         } else if has(PicturePart::Client)
             && spotlight.servers.len() < 2
             && self.scene.client.is_some()

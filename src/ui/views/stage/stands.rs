@@ -262,7 +262,7 @@ impl Layout {
                 // The server's button is a square.
                 covered += stand.overlap(seat, (2.0 * radius, 2.0 * radius));
             }
-            // A star or a row of votes stands above the disc.
+            // A star may stand above the disc.
             covered += stand.overlap(seat.moved(0.0, -radius), (1.4 * radius, 30.0 * sizes.unit));
             if sizes.has_labels {
                 let (middle, size) = self.longest_label(seat);

@@ -7,6 +7,7 @@ use flotilla_text::i18n::{labelled, say};
 
 use super::flights::DETAILED_FLIGHTS_MAX;
 use super::frame::Frame;
+use super::layout::box_distance;
 use super::signs::LegendSign;
 use super::texts::SceneTexts;
 use crate::ui::widgets::point::Point;
@@ -64,7 +65,7 @@ impl Frame<'_> {
             };
             HitTarget::Flight(Box::new(flight.clone()), middle)
         });
-        // The room of a star or of votes is larger than they are, so a message goes first there.
+        // The room of a star or of a counter is larger than they are, so a message goes first there.
         let server = self
             .on_server(point)
             .filter(|target| matches!(target, HitTarget::Server(_)) || topmost.is_none());
@@ -115,32 +116,29 @@ impl Frame<'_> {
     }
 
     fn on_server(&self, point: Point) -> Option<HitTarget> {
-        let unit = self.layout.sizes.unit;
-        self.scene
-            .servers
-            .iter()
-            .enumerate()
-            .find_map(|(position, server)| {
-                let size = self.motions.size(server);
-                let distance = |down| {
-                    self.layout
-                        .distance(position, point.moved(0.0, down * unit), size)
-                };
-                if distance(0.0) == 0.0 {
-                    Some(HitTarget::Server(server.node.id))
-                } else if distance(22.0) > 0.0 {
-                    None
-                } else if server.votes.is_some() {
-                    Some(HitTarget::Sign(LegendSign::Votes))
-                } else {
-                    let star = if server.is_stranded {
-                        LegendSign::Stranded
-                    } else {
-                        LegendSign::Leader
-                    };
-                    (server.node.role == RoleView::Leader).then_some(HitTarget::Sign(star))
-                }
-            })
+        let mut servers = self.scene.servers.iter().enumerate();
+        let on_disc = servers.find(|&(position, _)| {
+            self.layout
+                .distance(position, point, self.size_at(position))
+                == 0.0
+        });
+        if let Some((_, server)) = on_disc {
+            return Some(HitTarget::Server(server.node.id));
+        }
+
+        let reach = 16.0 * self.layout.sizes.unit;
+        if let Some((leader, _)) = self.stars().find(|(_, star)| star.distance(point) <= reach) {
+            return Some(HitTarget::Sign(if leader.is_stranded {
+                LegendSign::Stranded
+            } else {
+                LegendSign::Leader
+            }));
+        }
+
+        let mut counters = self.counter_areas().into_iter();
+        counters
+            .any(|(middle, size)| box_distance(point, middle, size) == 0.0)
+            .then_some(HitTarget::Sign(LegendSign::Counter))
     }
 
     fn on_label(&self, point: Point) -> Option<HitTarget> {

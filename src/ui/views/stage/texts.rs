@@ -1,7 +1,7 @@
 //! The words on the stage, and those that a screen reader says of it.
 
 use flotilla_app::session::view::{
-    NewestOperation, Quorums, RoleView, Scene, SceneClient, SceneServer,
+    Counted, NewestOperation, RoleView, Scene, SceneClient, SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
 use flotilla_simulator::sim::kv::{Operation, Response};
@@ -45,9 +45,13 @@ catalogue! {
         side(number: usize): "side {number}";
         /// A small label beside a server.
         vote(candidate: &str): "vote: {candidate}";
-        /// Before the diamonds above a candidate, here and below. Keep it short.
-        votes_are: "votes";
-        pre_votes_are: "pre-votes";
+        /// The servers that a candidate or a leader has counted.
+        share(counted: usize, voters: usize): "{counted} of {voters}";
+        /// `share` is a count such as "2 of 5", here and below. Keep these short.
+        votes_are(share: &str): "{share} votes";
+        pre_votes_are(share: &str): "{share} pre-votes";
+        copies_are(share: &str): "{share} copies";
+        replies_are(share: &str): "{share} replies";
         menu(name: &str): "Actions for {name}";
         disk: "disk hangs";
         clock(rate: Decimal): "clock ×{rate}";
@@ -58,6 +62,8 @@ catalogue! {
 
         /// Beside a message, here and below.
         heartbeat: "heartbeat";
+        heartbeat_leads: "heartbeat: “I still lead”";
+        heartbeat_commits: "heartbeat: “committed”";
         accepted: "accepted" as "reply";
         rejected: "rejected" as "reply";
         granted: "vote granted";
@@ -118,7 +124,8 @@ catalogue! {
         joint(old: &str, new: &str): "A decision needs a majority of {old} and a majority of {new}.";
         votes(counted: usize, needed: usize): "It has {counted} of the {needed} votes that it needs.";
         copies(counted: usize, needed: usize):
-            "Its last entry is stored on {counted} of the {needed} servers needed to commit it.";
+            "It counts {counted} of the {needed} copies that a commit needs.";
+        replies(counted: usize, needed: usize): "It counts {counted} of the {needed} replies that a read needs.";
         stranded: "It believes that it is the leader, but reaches too few servers to commit.";
         alone: "It is isolated from all other servers.";
         group(members: &str): "Its group is {members}.";
@@ -131,14 +138,6 @@ impl SceneTexts {
             self.tap_to_restart()
         } else {
             self.press_to_restart()
-        }
-    }
-
-    pub(super) fn name_of_votes(self, role: RoleView) -> &'static str {
-        if matches!(role, RoleView::PreCandidate { .. }) {
-            self.pre_votes_are()
-        } else {
-            self.votes_are()
         }
     }
 
@@ -169,14 +168,13 @@ impl SceneTexts {
             _ => self.log(server.last_index, server.commit_index),
         };
 
-        let counts = server
-            .votes
-            .or(server.copies)
-            .into_iter()
-            .flat_map(Quorums::each);
-        let counts = counts.map(|(counted, needed)| match node.role {
-            RoleView::Leader => self.copies(counted, needed),
-            _ => self.votes(counted, needed),
+        let counts = server.counter.into_iter().flat_map(|counter| {
+            let each = counter.quorums.each();
+            each.map(move |(counted, needed)| match counter.of {
+                Counted::Votes => self.votes(counted, needed),
+                Counted::Copies(_) => self.copies(counted, needed),
+                Counted::Replies => self.replies(counted, needed),
+            })
         });
 
         let stranded = server.is_stranded.then(|| self.stranded().to_owned());

@@ -34,7 +34,7 @@ impl TimerNote {
                 && stands.all(|stand| stand.overlap(middle, size) == 0.0)
         };
 
-        // A row of votes may stand above a disc.
+        // A star may stand above a disc.
         let mut corners = IN_CORNER
             .map(|size| (Point::new(size.0, size.1).times(0.5), size))
             .into_iter();

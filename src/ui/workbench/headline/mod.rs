@@ -71,15 +71,33 @@ pub(crate) fn line(context: &RunContext) -> Html {
             if let Some(waits) = waits { { between_sentences(context.lang) }<span class="waits">{ waits }</span> }
         </>
     };
+    // While the run plays, a screen reader gets fewer headlines than the eye.
+    let announcement = announcement(context);
+    let live = announcement.is_some().then_some("off");
     html! {
-        <p {class} role="status" style={format!("--letters: {letters}")}>
-            if context.is_phone_at_start() {
-                { words }
-            } else {
-                <button type="button" title={context.texts().narration()} onclick={context.on_act.reform(move |_| act.clone())}>{ words }</button>
-            }
-        </p>
+        <>
+            <p {class} role="status" aria-live={live} style={format!("--letters: {letters}")}>
+                if context.is_phone_at_start() {
+                    { words }
+                } else {
+                    <button type="button" title={context.texts().narration()} onclick={context.on_act.reform(move |_| act.clone())}>{ words }</button>
+                }
+            </p>
+            <p class="announcement visually-hidden" aria-live="polite">{ announcement }</p>
+        </>
     }
+}
+
+fn announcement(context: &RunContext) -> Option<String> {
+    let narration = context.view.announcement.as_ref()?;
+    let lang = context.lang;
+    Some(match context.view.opening {
+        Some(opening) => opening.promise(lang).to_owned(),
+        None => context
+            .session
+            .names()
+            .in_sentence(&narration.say(lang), lang),
+    })
 }
 
 /// The words that stand in place of the narration, and have no chips.

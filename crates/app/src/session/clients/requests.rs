@@ -2,7 +2,7 @@
 
 use flotilla_explain::Run;
 use flotilla_explain::facts::{Holdup, MissingResult, is_searching};
-use flotilla_simulator::sim::{SearchWait, Sender, World};
+use flotilla_simulator::sim::{LegEnd, SearchWait, Sender, World};
 
 use crate::session::view::{RequestFlaw, RequestSender, RequestView};
 
@@ -60,4 +60,19 @@ fn may_retry(sender: RequestSender, world: &World) -> bool {
             .is_some_and(|leader| world.connects(server, leader)),
         RequestSender::Client(..) | RequestSender::Anywhere => true,
     }
+}
+
+/// `true` if a new request has just left for a server without any latency, and no further step is due in this instant.
+pub(crate) fn has_instant_request(run: &Run) -> bool {
+    let world = run.world();
+    let next_step = run.script().steps.get(run.steps_taken());
+    let mut legs = world.departed_legs();
+    let has_left = legs.any(|leg| {
+        let is_new = |number| {
+            let record = world.operation(number);
+            record.is_some_and(|record| record.asked == world.now() && record.tries <= 1)
+        };
+        matches!(leg.to, LegEnd::Node(_)) && leg.arrives == world.now() && is_new(leg.operation)
+    });
+    has_left && !world.is_hectic() && next_step.is_none_or(|step| step.at > world.now())
 }

@@ -1,12 +1,13 @@
 //! Makes the [`FlightView`]s of the page from the messages and operations of the world.
 
 use flotilla_decision::{Decision, DecisionInput};
-use flotilla_raft::{AppendResult, Body, Message, Refusal, Term, Time};
+use flotilla_raft::{AppendResult, Body, Message, Node, Refusal, Term, Time};
 use flotilla_simulator::sim::kv::{Response, SharedCommand};
 use flotilla_simulator::sim::{
-    self, Happening, LegEnd, LegLoad, LossCause, OperationAnswer, World,
+    self, Happening, LegEnd, LegLoad, LossCause, OperationAnswer, Server, World,
 };
 
+use crate::session::counters;
 use crate::session::logs::rows::chip;
 use crate::session::view::{ClientReply, FlightContent, FlightView, Label, LostFlight};
 
@@ -57,7 +58,7 @@ fn of_message(flight: &sim::Flight, world: &World) -> FlightView {
     let message = flight.message();
     let view = at_instant(flight.id(), message, flight.sent(), world);
     let is_routine = match view.content {
-        FlightContent::Heartbeat | FlightContent::Appended { is_news: false, .. } => true,
+        FlightContent::Heartbeat { .. } | FlightContent::Appended { is_news: false, .. } => true,
         FlightContent::Entries { .. } | FlightContent::Snapshot { .. } => {
             world.server(message.to).is_none_or(|to| !to.is_up())
         }
@@ -112,7 +113,22 @@ fn content(message: &Message<SharedCommand>, world: &World) -> FlightContent {
             granted,
         },
         Body::PreVoteReply { granted, .. } => FlightContent::Vote { pre: true, granted },
-        Body::AppendEntries { ref entries, .. } if entries.is_empty() => FlightContent::Heartbeat,
+        Body::AppendEntries {
+            ref entries,
+            prev_log_index,
+            prev_log_term,
+            leader_commit,
+            ..
+        } if entries.is_empty() => {
+            let learns = |follower: &Server| {
+                follower.is_up()
+                    && follower.hard_state().current_term <= message.term
+                    && follower.log().covers(prev_log_index, prev_log_term)
+                    && follower.commit_index() < leader_commit.min(prev_log_index)
+            };
+            let commits = world.server(message.to).is_some_and(learns);
+            FlightContent::Heartbeat { commits }
+        }
         Body::AppendEntries {
             ref entries,
             prev_log_index,
@@ -130,8 +146,9 @@ fn content(message: &Message<SharedCommand>, world: &World) -> FlightContent {
             let count = entries.len();
             FlightContent::Entries { chips, count }
         }
-        Body::AppendEntriesReply { result, .. } => {
-            let is_news = tells_leader_news(message, result, world);
+        Body::AppendEntriesReply { result, round } => {
+            let is_news =
+                tells_leader_news(message, result, world) || counts_for_read(message, round, world);
             FlightContent::Appended { result, is_news }
         }
         Body::ReadIndex { .. } => FlightContent::ReadIndex { reply: false },
@@ -161,6 +178,17 @@ fn tells_leader_news(
         Some(progress) => match_index > progress.match_index(),
         None => match_index > leader.log().last_index(),
     }
+}
+
+/// `true` if a read waits for this reply to its round of heartbeats.
+fn counts_for_read(reply: &Message<SharedCommand>, round: u64, world: &World) -> bool {
+    let Some(leader) = world.server(reply.to).filter(|_| !world.under_load()) else {
+        return false;
+    };
+    counters::of_read(leader, world).is_some_and(|counter| {
+        let is_of_round = |node: &Node<SharedCommand>| node.waiting().round == round;
+        leader.node().is_some_and(is_of_round) && !counter.quorums.counted.contains(reply.from)
+    })
 }
 
 /// `true` for the first result on its way to a client that loses its next one.

@@ -74,6 +74,7 @@ impl SessionState {
     }
 
     pub(crate) fn act(&mut self, act: Act) -> Result<(), Obstacle> {
+        self.shown.deliver_request();
         if !matches!(
             act,
             Act::Why(WhyAct::Ask(_)) | Act::WhyOfTwin(WhyAct::Ask(_))

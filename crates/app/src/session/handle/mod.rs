@@ -52,8 +52,8 @@ use crate::session::playback::presentation::Presenting;
 use crate::session::selection::Selection;
 use crate::session::stage::{self, card_scene, suspects};
 use crate::session::view::{
-    CommitNote, EventLog, FlightView, Inspected, MetricsView, Remark, RunId, RunView, Scene,
-    Spotlight, TimeView, TimersView, VariableColumn, View,
+    CommitNote, Counted, EventLog, FlightView, Inspected, MetricsView, Remark, RunId, RunView,
+    Scene, Spotlight, TimeView, TimersView, VariableColumn, View,
 };
 use crate::session::{actions, lesson_card, timers};
 use crate::settings::StartingPoint;
@@ -246,6 +246,7 @@ impl Session {
     pub(crate) fn stand_still(&self) {
         let mut state = self.touch();
         state.arrive();
+        state.shown.deliver_request();
         state.shown.playback.finish_step();
         state.shown.playback.player.halt();
     }
@@ -286,6 +287,7 @@ impl Session {
             && !shown.playback.is_calm();
         let narration = shown.headline();
         let clients = shown.client_views();
+        let counter = shown.told_counter();
         // A load changes the logs too fast for anybody to read a sentence about them.
         let rests =
             narration.sentence.rest().is_some() && !shown.playback.run().world().under_load();
@@ -293,7 +295,9 @@ impl Session {
 
         let run = shown.playback.playhead.timeline.run();
         let watch = &mut shown.playback.playhead.watch;
-        let mut view = watch.views.view(run, clients, watch.log.end(), in_turns);
+        let mut view = watch
+            .views
+            .view(run, clients, counter, watch.log.end(), in_turns);
         view.narration = narration;
         view.featured = watch.views.featured.entries(&view, run);
         if is_still && !is_question_open {
@@ -302,7 +306,7 @@ impl Session {
         view.follow_up = follow_up::follow_up(&view, &shown.playback);
         view.is_untouched = shown.playback.is_untouched();
         view.opening = opening::opening(&view, &shown.playback);
-        stage::follow_headline(&mut view, shown);
+        view.announcement = shown.teller.announcement(&shown.playback);
         card_scene::keep_answer_out_of_logs(&mut view, &shown.playback, &shown.deciding);
         view
     }
@@ -657,8 +661,13 @@ impl Session {
     /// Returns the moment for the stage. `before` is the last scene, whose snapshots are reused.
     pub fn scene(&self, before: Option<&Scene>) -> Scene {
         let shown = &mut *self.shown_mut();
-        let mut scene = stage::scene(shown, before);
+        let counter = shown.told_counter();
+        let mut scene = stage::scene(shown, counter, before);
+        // In a playing run, the reply that completes a commit has dropped into the counter.
+        let is_counted =
+            scene.is_playing && counter.is_some_and(|(_, counter)| counter.of != Counted::Votes);
         if scene.is_free
+            && !is_counted
             && let Some(decision) = shown.decision_choice().decision_at_rest()
         {
             scene.arrived = flights::arrived(&decision, shown.playback.run().world());

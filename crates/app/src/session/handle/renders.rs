@@ -18,7 +18,7 @@ pub(crate) struct RenderSchedule {
     pub(crate) clock_time: f64,
     /// Wall seconds since playing last caused a render.
     waited: f64,
-    /// The event that the headline told in that render.
+    /// The edition of the headline in that render.
     headline: u64,
     /// `true` if time stood at a turning point in that render.
     stood: bool,
@@ -27,7 +27,7 @@ pub(crate) struct RenderSchedule {
 impl RenderSchedule {
     /// Counts `wall` seconds of playing. Returns `true` if a render is due.
     pub(crate) fn count(&mut self, playback: &Playback, status: HeadlineStatus, wall: f64) -> bool {
-        let headline = status.event;
+        let headline = status.edition;
         let stands = status.wait.is_some();
         let wait = match playback.playhead.watch.views.turns_due {
             _ if stands != self.stood => 0.0,

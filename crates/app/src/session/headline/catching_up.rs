@@ -5,8 +5,7 @@ use flotilla_raft::{Body, LogIndex, NodeId, Rule};
 use flotilla_simulator::sim::World;
 use flotilla_text::i18n::catalogue;
 
-/// The wall seconds from the rejection to the leader's step back, and from there to the arrival of its message.
-pub(crate) const REJECTION_SECONDS: f64 = 2.1;
+/// The wall seconds for reading the leader's step back. The sentence before it has been read already.
 pub(crate) const STEP_BACK_SECONDS: f64 = 1.7;
 
 catalogue! {

@@ -1,19 +1,25 @@
 //! Plays each frame at a pace at which its headline can be read.
 
 use flotilla_decision::TurningPoint;
-use flotilla_explain::Explained;
+use flotilla_explain::{Explained, Run};
 use flotilla_timeline::share::AUTOMATIC;
 
 use super::at_rest::RestWatch;
-use super::catching_up::{CatchUpStage, REJECTION_SECONDS, STEP_BACK_SECONDS};
-use super::look_ahead::{ComingNews, LookAhead};
+use super::beat::BeatKind;
+use super::catching_up::{CatchUpStage, STEP_BACK_SECONDS};
+use super::look_ahead::LookAhead;
 use super::of_moment::{of_moment, of_step_back};
-use super::on_screen::ShownHeadline;
+use super::on_screen::{ShownHeadline, Standing};
+use super::request_beats::{RequestGoal, departed_result, is_usual_step};
 use super::{Teller, position};
 use crate::session::controls::StopSource;
+use crate::session::counters;
 use crate::session::decision::Deciding;
 use crate::session::playback::player::{FrameLimit, PlayState};
 use crate::session::playback::{Playback, race_pace};
+
+/// After the first write or read, its sentences are known, and get this part of their reading time.
+const KNOWN_SHARE: f64 = 0.4;
 
 /// The choice between the pace and the headlines, if events come faster than anybody can read.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -53,13 +59,26 @@ impl Teller {
     ) {
         let rhythm = Rhythm::of(playback, twin.is_some());
         let is_step = playback.player.is_stepping();
+        let sent = self.sent_request.filter(|_| rhythm == Rhythm::TimeWaits);
+        // An action shows its effect at once. A playing run takes back that instant, to show the request on its way.
+        if let Some(sent) = sent
+            && playback.timeline().moment() == sent.arrived
+        {
+            playback.jump(|timeline| timeline.seek_moment(sent.left));
+            if playback.timeline().is_under_way() {
+                return;
+            }
+        }
+        self.sent_request = None;
+
         let mut on_screen = self.take_shown_headline(playback, deciding);
+        if sent.is_some_and(|sent| playback.timeline().moment() == sent.left) {
+            on_screen.standing = Some(Standing::ForRequest);
+        }
         on_screen.pass(wall);
 
-        if rhythm == Rhythm::Given {
-            on_screen.wait = 0.0;
-        }
-        if !on_screen.is_waiting() {
+        if rhythm == Rhythm::Given || !on_screen.is_waiting() {
+            on_screen.standing = None;
             match rhythm {
                 Rhythm::TimeWaits => self.play_readably(&mut on_screen, wall, playback, deciding),
                 _ => self.play_on(&mut on_screen, wall, twin, rhythm, playback),
@@ -79,6 +98,8 @@ impl Teller {
             on_screen.follow_situation(playback.run());
         }
 
+        on_screen.follow_count(playback.run());
+        on_screen.announce();
         on_screen.position = position(playback);
         self.on_screen = Some(on_screen);
     }
@@ -93,10 +114,33 @@ impl Teller {
         let present = self
             .on_screen
             .take_if(|on_screen| on_screen.position == position);
+        let was_paused = std::mem::take(&mut self.was_paused);
         present.unwrap_or_else(|| {
-            self.waits.rewind(playback.playhead.run());
-            ShownHeadline::new(position, of_moment(playback, deciding))
+            let run = playback.run();
+            self.waits.rewind(run);
+            let mut on_screen = ShownHeadline::new(position, of_moment(playback, deciding));
+            self.shorten_if_known(&mut on_screen, run);
+            // The user has read it during the pause.
+            if was_paused && on_screen.headline.event > 0 {
+                on_screen.reading = 0.0;
+            }
+            on_screen
         })
+    }
+
+    fn shorten_if_known(&mut self, on_screen: &mut ShownHeadline, run: &Run) {
+        if is_usual_step(&on_screen.headline.sentence)
+            && let Some(newest) = run.world().operations().last()
+        {
+            let first = if newest.operation.is_read() {
+                &mut self.first_read
+            } else {
+                &mut self.first_write
+            };
+            if *first.get_or_insert(newest.number) != newest.number {
+                on_screen.reading *= KNOWN_SHARE;
+            }
+        }
     }
 
     /// Time stands for nothing, except for the first violation in a hectic run.
@@ -109,7 +153,7 @@ impl Teller {
         playback: &mut Playback,
     ) {
         on_screen.look_ahead = None;
-        playback.move_on(wall, FrameLimit::Time(twin.unwrap_or(f64::INFINITY)));
+        playback.move_on(wall, FrameLimit::Time(twin.unwrap_or(f64::INFINITY)).into());
 
         let run = playback.playhead.run();
         let narration = run.narration();
@@ -148,29 +192,65 @@ impl Teller {
         let look_ahead = on_screen
             .look_ahead
             .get_or_insert_with(|| LookAhead::new(playback.run()));
-        look_ahead.advance(from, &self.waits);
-        playback.move_on(wall, look_ahead.limit(from, wall, unread).at_most(latest));
+        look_ahead.advance(playback.run(), from, &self.waits);
+        if !look_ahead.has_beat() {
+            latest = latest.min(self.heartbeats.limit(playback, from, wall));
+        }
 
-        if let Some(news) = look_ahead.take_news_at(playback.timeline().moment()) {
-            self.tell(news, on_screen, playback, deciding);
+        let mut plan = look_ahead.plan(from, wall, unread);
+        plan.limit = plan.limit.at_most(latest);
+        playback.move_on(wall, plan);
+
+        if unread <= 0.0
+            && let Some(beat) = look_ahead.take_beat_at(playback.timeline().moment())
+        {
+            self.begin(beat, on_screen, playback, deciding);
+        }
+    }
+
+    fn begin(
+        &mut self,
+        beat: BeatKind,
+        on_screen: &mut ShownHeadline,
+        playback: &Playback,
+        deciding: &mut Deciding,
+    ) {
+        let run = playback.run();
+        match beat {
+            BeatKind::News {
+                turning_point,
+                catch_up,
+            } => self.tell(turning_point, catch_up, on_screen, playback, deciding),
+            BeatKind::InstantRequest => {
+                if on_screen.tell(of_moment(playback, deciding)) {
+                    self.shorten_if_known(on_screen, run);
+                    on_screen.standing = Some(Standing::ForRequest);
+                }
+            }
+            BeatKind::OfRequest(beat) => {
+                on_screen.tell_beat(beat, run);
+                self.shorten_if_known(on_screen, run);
+                let reply = departed_result(run.world());
+                if reply.is_some_and(|leg| leg.sent == leg.arrives) {
+                    on_screen.standing = Some(Standing::ForReply);
+                }
+                self.release();
+            }
+            BeatKind::Arrival => {}
         }
     }
 
     fn tell(
         &mut self,
-        news: ComingNews,
+        turning_point: Option<TurningPoint>,
+        catch_up: Option<CatchUpStage>,
         on_screen: &mut ShownHeadline,
         playback: &Playback,
         deciding: &mut Deciding,
     ) {
-        if let (Some(CatchUpStage::StepBack(step)), None) = (&news.catch_up, news.turning_point) {
+        if let (Some(CatchUpStage::StepBack(step)), None) = (catch_up, turning_point) {
             let rejection = on_screen.rejection.take();
-            if on_screen.tell(of_step_back(
-                rejection.clone(),
-                step.clone(),
-                playback,
-                deciding,
-            )) {
+            if on_screen.tell(of_step_back(rejection.clone(), step, playback, deciding)) {
                 on_screen.rejection = rejection;
                 on_screen.reading = STEP_BACK_SECONDS;
             }
@@ -190,17 +270,24 @@ impl Teller {
             return;
         }
 
-        if news.turning_point == Some(TurningPoint::Mismatch) {
-            on_screen.rejection = Some(on_screen.headline.clone());
-            on_screen.reading = REJECTION_SECONDS;
+        let run = playback.run();
+        self.shorten_if_known(on_screen, run);
+        if let Some(RequestGoal::Commit(..)) = RequestGoal::reached(run, None) {
+            on_screen.counter = counters::of_commit(run.world());
+            on_screen.standing = Some(Standing::AtEvent);
+            self.release();
         }
-        if let Some(kind) = news.turning_point {
+        if turning_point == Some(TurningPoint::Mismatch) {
+            on_screen.rejection = Some(on_screen.headline.clone());
+        }
+        if let Some(kind) = turning_point {
             self.stand_at(kind, on_screen, playback);
         }
     }
 
     fn stand_at(&mut self, kind: TurningPoint, on_screen: &mut ShownHeadline, playback: &Playback) {
-        on_screen.wait = self.waits.begin(kind, playback.playhead.run());
+        self.waits.note(kind, playback.run());
+        on_screen.stand_at_turning_point();
         self.release();
     }
 }

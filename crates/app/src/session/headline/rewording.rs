@@ -110,7 +110,7 @@ pub(crate) fn reworded(narration: Narration, words: Translated) -> Narration {
     with_sentence(narration, Line::Event(words).into())
 }
 
-fn with_sentence(mut narration: Narration, sentence: Sentence) -> Narration {
+pub(super) fn with_sentence(mut narration: Narration, sentence: Sentence) -> Narration {
     narration.sentence = Arc::new(sentence);
     narration.addition = None;
     narration

@@ -5,16 +5,19 @@ use std::rc::Rc;
 
 use flotilla_explain::facts::{self, first_where, marks};
 use flotilla_explain::{Explained, Run};
-use flotilla_raft::{Body, Configuration, Entry, Log, LogIndex, Payload, RuleChange, Term};
+use flotilla_raft::{
+    AppendResult, Body, Configuration, Entry, Log, LogIndex, NodeSet, Payload, RuleChange, Term,
+};
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Server, World, is_starting_entry};
 
-use crate::session::view::{Chip, Copies, Label, LogView, ProgressView, Quorums, SceneSnapshot};
+use crate::session::counters::{self, ToldCounter};
+use crate::session::view::{Chip, Copies, Counted, Label, LogView, ProgressView, SceneSnapshot};
 
 const SNAPSHOT_PAIRS_MAX: usize = 8;
 
 /// Replaces the views only if they have changed.
-pub(crate) fn renew(shown: &mut Rc<[LogView]>, run: &Run) {
+pub(crate) fn renew(shown: &mut Rc<[LogView]>, run: &Run, told: ToldCounter) {
     let world = run.world();
     let witness = run.witness();
 
@@ -46,7 +49,7 @@ pub(crate) fn renew(shown: &mut Rc<[LogView]>, run: &Run) {
         is_stranded: has_hollow_star(server, world),
         members_at_start: members_at_start(server, world),
         progress: progress(world, server),
-        copies: is_calm.then(|| copies(world, server)).flatten(),
+        copies: copies(world, server, told),
         awaited: is_calm.then(|| awaited(world, server)).flatten(),
     }));
     if logs
@@ -180,17 +183,43 @@ fn progress(world: &World, leader: &Server) -> Vec<ProgressView> {
         .collect()
 }
 
-fn copies(world: &World, leader: &Server) -> Option<Copies> {
-    if !leader.is_leader() {
+fn copies(world: &World, leader: &Server, told: ToldCounter) -> Option<Copies> {
+    let counter = counters::of_server(leader, world, told)?;
+    let Counted::Copies(index) = counter.of else {
         return None;
-    }
+    };
 
-    let confirmed = quorums(world, leader)?;
+    let is_open = !counter.is_complete;
+    let replying = is_open.then(|| replying(world, leader, index));
+    let is_newest = index == leader.log().last_index();
+    let awaiting_disk = (is_open && is_newest).then(|| marks::awaiting_disk(world, leader));
     Some(Copies {
-        stored: marks::holders(leader, leader.log().last_index(), world),
-        confirmed,
-        awaiting_disk: marks::awaiting_disk(world, leader),
+        index,
+        term: leader.log().term_at(index)?,
+        confirmed: counter.quorums,
+        is_committed: counter.is_complete,
+        replying: replying.unwrap_or_default(),
+        awaiting_disk: awaiting_disk.unwrap_or_default(),
     })
+}
+
+/// The servers whose confirmation of this entry is on its way to the leader.
+fn replying(world: &World, leader: &Server, index: LogIndex) -> NodeSet {
+    let messages = world.flights().map(|flight| flight.message());
+    let confirmations = messages.filter(|message| {
+        let Body::AppendEntriesReply {
+            result: AppendResult::Matched { match_index },
+            ..
+        } = message.body
+        else {
+            return false;
+        };
+        message.to == leader.id()
+            && message.term == leader.hard_state().current_term
+            && match_index >= index
+            && world.carries(message.from, message.to)
+    });
+    confirmations.map(|message| message.from).collect()
 }
 
 /// The entries on their way that would extend a server's log, and the term of their sender.
@@ -220,11 +249,6 @@ fn awaited(world: &World, server: &Server) -> Option<(Range<u64>, Term)> {
 
     let (last, term) = ends.max()?;
     (last > log.last_index().0).then(|| (log.last_index().0 + 1..last + 1, term))
-}
-
-/// A candidate's votes, or the copies that a leader counts.
-pub(crate) fn quorums(world: &World, server: &Server) -> Option<Quorums> {
-    marks::counted(world, server).map(Quorums::from)
 }
 
 /// `owner` has the entry in its log, or has sent it.

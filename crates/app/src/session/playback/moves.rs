@@ -6,7 +6,7 @@ use flotilla_timeline::{
 };
 
 use super::Playback;
-use super::player::{AutoPause, Cue, FrameLimit};
+use super::player::{AutoPause, Cue, FramePlan};
 use super::playhead::{JUMP_MILLIS, JumpStatus};
 use super::presentation::Turn;
 use super::stops::{caption_stops, earlier_message_stop};
@@ -15,12 +15,12 @@ use crate::session::view::Remark;
 
 impl Playback {
     /// Moves the playhead for a frame of `wall` seconds.
-    pub(crate) fn move_on(&mut self, wall: f64, limit: FrameLimit) {
+    pub(crate) fn move_on(&mut self, wall: f64, plan: FramePlan) {
         let wall = wall / self.card().map_or(1.0, |card| card.slowdown);
 
         match self
             .player
-            .tick(&mut self.playhead, &self.controls.stops, wall, limit)
+            .tick(&mut self.playhead, &self.controls.stops, wall, plan)
         {
             Some(AutoPause::At(Cue {
                 stop: Some(index), ..

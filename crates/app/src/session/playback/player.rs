@@ -45,6 +45,23 @@ impl FrameLimit {
     }
 }
 
+/// How far one frame plays.
+#[derive(Clone, Copy)]
+pub(crate) struct FramePlan {
+    /// The simulated time to reach, in µs. `None` leaves it to the pace.
+    pub(crate) wanted: Option<f64>,
+    pub(crate) limit: FrameLimit,
+}
+
+impl From<FrameLimit> for FramePlan {
+    fn from(limit: FrameLimit) -> Self {
+        Self {
+            wanted: None,
+            limit,
+        }
+    }
+}
+
 /// The reason why the player has paused by itself.
 pub(crate) enum AutoPause {
     At(Cue),
@@ -137,17 +154,17 @@ impl Player {
         }
     }
 
-    /// Lets `wall` seconds pass. Playing goes no further than the `limit`.
+    /// Lets `wall` seconds pass. Only playing follows the `plan`.
     pub(crate) fn tick(
         &mut self,
         playhead: &mut Playhead,
         stops: &StopSource,
         wall: f64,
-        limit: FrameLimit,
+        plan: FramePlan,
     ) -> Option<AutoPause> {
         let pause = match self.state {
             PlayState::Standing => None,
-            PlayState::Playing => self.play_frame(playhead, wall, limit),
+            PlayState::Playing => self.play_frame(playhead, wall, plan),
             PlayState::Stepping { stop, .. } => {
                 let target = stops.advance(playhead.run(), playhead.drawn(), stop.at, wall);
                 if target >= stop.at.0 as f64 {
@@ -168,16 +185,18 @@ impl Player {
         &mut self,
         playhead: &mut Playhead,
         wall: f64,
-        limit: FrameLimit,
+        plan: FramePlan,
     ) -> Option<AutoPause> {
         let from = playhead.drawn();
         // The user may have jumped past the cue.
         self.cue.take_if(|cue| (cue.at.0 as f64) < from);
 
         let slowdown = self.cue.map_or(1.0, |cue| cue.slowdown);
-        let wanted = self.pace.advance(playhead.run(), from, wall, slowdown);
+        let wanted = plan
+            .wanted
+            .unwrap_or_else(|| self.pace.advance(playhead.run(), from, wall, slowdown));
         let wanted = self.cue.map_or(wanted, |cue| wanted.min(cue.at.0 as f64));
-        let target = match limit {
+        let target = match plan.limit {
             FrameLimit::Time(limit) => wanted.min(limit),
             FrameLimit::Event(end) if wanted < end.at.0 as f64 => wanted,
             FrameLimit::Event(end) => {

@@ -13,6 +13,7 @@ use flotilla_timeline::{
 use super::deadline::Deadline;
 use super::watch::RunObserver;
 use crate::host::Clock;
+use crate::session::clients::requests::has_instant_request;
 use crate::session::view::Remark;
 
 /// The time that a frame may spend on a jump, and the ticks between two looks at the clock.
@@ -35,6 +36,16 @@ pub(crate) struct Playhead {
     jump: Jump,
     /// The branch and the end time of the last forward search that found nothing.
     failed_search: Option<(BranchId, Time)>,
+    /// The request of the last action, if it has reached its server in the same instant.
+    pub(crate) instant_request: Option<InstantRequest>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct InstantRequest {
+    /// The request is on its way.
+    pub(crate) left: Moment,
+    /// The action has had all its immediate effects.
+    pub(crate) arrived: Moment,
 }
 
 #[derive(Default)]
@@ -61,6 +72,7 @@ impl Playhead {
             drawn: 0.0,
             jump: Jump::default(),
             failed_search: None,
+            instant_request: None,
         }
     }
 
@@ -164,20 +176,34 @@ impl Playhead {
         for run in &states {
             self.watch.observe(run);
         }
-        self.finish_instant();
+        let sent = states.iter().find(|run| has_instant_request(run));
+        let sent_later = self.finish_instant();
+        self.instant_request = sent
+            .map(Moment::of)
+            .or(sent_later)
+            .map(|left| InstantRequest {
+                left,
+                arrived: self.timeline.moment(),
+            });
         self.watch.views.renew();
         Ok(())
     }
 
-    /// Takes the events that need no time, such as the arrival of a request.
-    fn finish_instant(&mut self) {
+    /// Takes the events that need no time, such as the arrival of a request. Returns the moment at which a new request
+    /// has left its client meanwhile.
+    pub(crate) fn finish_instant(&mut self) -> Option<Moment> {
+        let mut sent = None;
         for _ in 0..INSTANT_TICKS_MAX {
             if !self.run().is_event_due() {
                 break;
             }
             self.timeline.step(&mut |run| self.watch.observe(run));
+            if sent.is_none() && has_instant_request(self.run()) {
+                sent = Some(self.timeline.moment());
+            }
         }
         self.settle();
+        sent
     }
 
     pub(crate) fn discard(&mut self, id: BranchId) -> Result<(), Obstacle> {

@@ -11,6 +11,7 @@ use flotilla_simulator::sim::{Happening, Server, World};
 use crate::session::clients::order::in_list_order;
 use crate::session::clients::requests;
 use crate::session::cluster::{cuts, nodes, operations, own_conditions};
+use crate::session::counters::ToldCounter;
 use crate::session::logs::featured::FeaturedCache;
 use crate::session::logs::rows;
 use crate::session::view::{ClientView, SafetyView, StateView, View};
@@ -66,6 +67,7 @@ impl ViewCache {
         &mut self,
         run: &Run,
         clients: Option<Vec<ClientView>>,
+        counter: ToldCounter,
         lines: u64,
         in_turns: bool,
     ) -> View {
@@ -89,7 +91,7 @@ impl ViewCache {
         // The logs and the operations show the same moment as the stage, unless a load changes them all the time.
         let keeps_up = !world.under_load();
         if keeps_up || is_due(LOGS_TURN) {
-            rows::renew(&mut view.logs, run);
+            rows::renew(&mut view.logs, run, counter);
             renew_states(&mut view.states, world);
             view.committed = run.witness().committed_index();
             view.declared = rows::declared(run);

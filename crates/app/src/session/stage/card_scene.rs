@@ -8,7 +8,7 @@ use crate::session::decision::Deciding;
 use crate::session::lesson_card::marks_conflicts;
 use crate::session::playback::Playback;
 use crate::session::view::{
-    Chip, DiskView, Label, LogView, NodeView, RoleView, Scene, SceneServer, View,
+    Chip, Counted, DiskView, Label, LogView, NodeView, RoleView, Scene, SceneServer, View,
 };
 
 /// An open question counts no copies, and marks no leader that reaches no majority. *Let me decide* also hides the
@@ -43,7 +43,9 @@ impl Scene {
     pub(crate) fn keep_answer_out(&mut self) {
         for server in &mut self.servers {
             server.is_stranded = false;
-            server.copies = None;
+            server
+                .counter
+                .take_if(|counter| counter.of != Counted::Votes);
         }
     }
 

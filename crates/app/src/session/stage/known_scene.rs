@@ -7,7 +7,7 @@ use flotilla_simulator::sim::ClockRate;
 use crate::by_address::ByAddress;
 use crate::session::playback::Playback;
 use crate::session::view::{
-    DiskView, Knowledge, NodeView, RoleView, Scene, SceneServer, Spotlight,
+    Counted, Counter, DiskView, Knowledge, NodeView, RoleView, Scene, SceneServer, Spotlight,
 };
 
 /// Takes only the time and the controls from `playback`.
@@ -23,6 +23,8 @@ pub(crate) fn known_scene(knowledge: &Knowledge, playback: &Playback) -> Scene {
         now: playback.playhead.drawn(),
         is_playing: playback.player.is_moving(),
         is_waiting: false,
+        travelled: None,
+        names_heartbeats: false,
         is_under_load: playback.run().world().under_load(),
         take: ByAddress::new(&playback.playhead.watch.take),
         is_free: playback.is_free(),
@@ -56,7 +58,11 @@ fn own_server(knowledge: &Knowledge) -> SceneServer {
     let Knowledge {
         server, role, term, ..
     } = *knowledge;
-    let leads = role == RoleView::Leader;
+    let counted = if role == RoleView::Leader {
+        Counted::Copies(knowledge.log.last_index())
+    } else {
+        Counted::Votes
+    };
     let waits_for_leader = role == RoleView::Follower && knowledge.leader.is_none();
 
     SceneServer {
@@ -66,8 +72,7 @@ fn own_server(knowledge: &Knowledge) -> SceneServer {
         vote: knowledge
             .voted_for
             .filter(|&vote| waits_for_leader && vote != server),
-        votes: knowledge.counted.filter(|_| !leads),
-        copies: knowledge.counted.filter(|_| leads),
+        counter: knowledge.counted.map(|count| Counter::open(counted, count)),
         last_index: knowledge.log.last_index().0,
         commit_index: knowledge.commit.0,
         ..SceneServer::bare(node(server, role, term, knowledge))

@@ -26,22 +26,21 @@ use crate::session::actions::verbs;
 use crate::session::clients::{self, requests};
 use crate::session::cluster::{self, flights};
 use crate::session::controls::StopSource;
+use crate::session::counters::{self, ToldCounter};
 use crate::session::lesson_card::{marks_conflicts, spotlight};
-use crate::session::logs::rows::{
-    chip, conflicting, durable, has_hollow_star, log_base, quorums, snapshot,
-};
+use crate::session::logs::rows::{chip, conflicting, durable, has_hollow_star, log_base, snapshot};
 use crate::session::open_run::OpenRun;
 use crate::session::playback::Playback;
 use crate::session::view::{
-    CHIPS_MAX, Chip, ClientView, FlightView, LogView, NewestOperation, NodeView, RequestFlaw,
-    RequestSender, RoleView, Scene, SceneClient, SceneLease, SceneServer, Spotlight, View,
+    CHIPS_MAX, Chip, ClientView, Counted, FlightView, NewestOperation, NodeView, RequestFlaw,
+    RequestSender, RoleView, Scene, SceneClient, SceneLease, SceneServer, Spotlight,
 };
 
 /// The client names the reason for waiting after this time. A usual write is done before.
 const LATE: Span = Span::from_millis(100);
 
 /// `before` is the scene of the last frame, if any: it saves decoding the same snapshots again.
-pub(crate) fn scene(open: &OpenRun, before: Option<&Scene>) -> Scene {
+pub(crate) fn scene(open: &OpenRun, told: ToldCounter, before: Option<&Scene>) -> Scene {
     let playback = &open.playback;
     let marks_conflicts = marks_conflicts(playback, &open.deciding);
     let take = ByAddress::new(&playback.playhead.watch.take);
@@ -58,6 +57,13 @@ pub(crate) fn scene(open: &OpenRun, before: Option<&Scene>) -> Scene {
     let index_shift = playback.origin.names().index_shift();
     for server in &mut scene.servers {
         server.index_shift = index_shift;
+        if let Some((leader, counter)) = told
+            && leader == server.node.id
+            && server.node.role == RoleView::Leader
+            && !scene.is_under_load
+        {
+            server.counter = Some(counter);
+        }
         for chip in &mut server.chips {
             chip.differs &= marks_conflicts;
         }
@@ -67,7 +73,10 @@ pub(crate) fn scene(open: &OpenRun, before: Option<&Scene>) -> Scene {
     }
 
     scene.is_playing = playback.player.is_moving();
-    scene.is_waiting = open.headline_status().wait.is_some();
+    let status = open.headline_status();
+    scene.is_waiting = status.wait.is_some();
+    scene.travelled = status.travelled;
+    scene.names_heartbeats = open.teller.names_heartbeats(playback);
     scene.decider = open.deciding.marked();
     scene.is_free = playback.is_free();
     scene.is_untouched = playback.is_untouched();
@@ -173,28 +182,17 @@ pub(crate) fn choose_told_flights(scene: &mut Scene, open: &mut OpenRun) {
     scene.told = Some(told.map(|flight| flight.id).collect());
 }
 
-/// Holds back the marks that would seem to contradict the lab's headline.
-pub(crate) fn follow_headline(view: &mut View, open: &mut OpenRun) {
-    let playback = &open.playback;
-    let is_counting = |log: &LogView| log.copies.is_some() && !log.is_stranded;
-    if !playback.is_unguided() || !view.logs.iter().any(is_counting) {
-        return;
-    }
-
-    // The count of the no-op's copies would be read as the votes.
-    if let Some(winner) = open.decision_choice().told_winner() {
-        let logs = view.logs.iter().map(|log| LogView {
-            copies: log.copies.filter(|_| log.id != winner),
-            ..log.clone()
-        });
-        view.logs = logs.collect();
-    }
-}
-
 pub(crate) fn remove_hidden_parts(scene: &mut Scene) {
     let hidden = scene.hidden;
     if hidden.has(PicturePart::Client) {
         scene.client = None;
+    }
+    for server in &mut scene.servers {
+        // Without the logs, a reader cannot tell what a leader's copies are.
+        server.counter.take_if(|counter| {
+            hidden.has(PicturePart::Counts)
+                || hidden.has(PicturePart::Trays) && counter.of != Counted::Votes
+        });
     }
     scene.flights.retain(|flight| !is_hidden(flight, hidden));
     scene.lost.retain(|lost| !is_hidden(&lost.flight, hidden));
@@ -275,6 +273,8 @@ impl Scene {
             servers: servers.collect(),
             is_playing: false,
             is_waiting: false,
+            travelled: None,
+            names_heartbeats: false,
             arrived: None,
             told: None,
             is_under_load: world.under_load(),
@@ -341,7 +341,6 @@ fn without_log(node: NodeView, server: &Server, run: &Run) -> SceneServer {
     } else {
         server.election_timer()
     };
-    let counted = quorums(world, server);
 
     let bare = SceneServer::bare(node);
     SceneServer {
@@ -355,8 +354,7 @@ fn without_log(node: NodeView, server: &Server, run: &Run) -> SceneServer {
         vote: marks::open_vote(run.witness(), server),
         is_stranded: has_hollow_star(server, world),
         commits_by_majority: world.config().raft.policy.commits_by_majority(),
-        votes: if server.is_leader() { None } else { counted },
-        copies: if server.is_leader() { counted } else { None },
+        counter: counters::of_server(server, world, None),
         last_index: server.log().last_index().0,
         commit_index: server.commit_index().0,
         ..bare

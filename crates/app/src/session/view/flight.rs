@@ -17,7 +17,10 @@ pub enum FlightContent {
         pre: bool,
         granted: bool,
     },
-    Heartbeat,
+    Heartbeat {
+        /// `true` if it will raise the commitIndex of its receiver.
+        commits: bool,
+    },
     Entries {
         /// The last three entries, the oldest first.
         chips: [Option<Chip>; 3],
@@ -27,7 +30,7 @@ pub enum FlightContent {
     InTable,
     Appended {
         result: AppendResult,
-        /// `false` if the leader already knows that the follower has these entries.
+        /// `false` if the leader already knows that the follower has these entries, and counts it for no read.
         is_news: bool,
     },
     ReadIndex {
@@ -101,6 +104,11 @@ impl FlightView {
             .iter()
             .flatten()
             .all(|chip| chip.label == Label::new(&[Label::NO_OP]))
+    }
+
+    /// `true` for a request or a reply that takes no time in the run.
+    pub fn is_instant(&self) -> bool {
+        self.kind.is_none() && self.sent == self.arrives
     }
 
     pub const fn client_reply(&self) -> Option<ClientReply> {

@@ -8,6 +8,7 @@ mod banks;
 mod clients;
 mod command_words;
 mod commit_note;
+mod counter;
 mod divide;
 mod events;
 mod evidence;
@@ -37,6 +38,7 @@ pub use clients::{
 };
 pub use command_words::{CommandWords, EntryForm, SMALL_LETTER, WHOLE_LETTERS, shortened};
 pub use commit_note::CommitNote;
+pub use counter::{Copies, Counted, Counter, Quorums};
 pub use divide::{DeckRoom, Divide, DivideCause};
 pub use events::{EventLog, LoggedEvent};
 pub use evidence::{Evidence, repeated_logs};
@@ -64,7 +66,7 @@ pub use metrics::{LeaderPeriod, MetricsView};
 pub use opening::Opening;
 pub use run::{RunId, RunView};
 pub use scene::{
-    CHIPS_MAX, Chip, Label, NewestOperation, Quorums, Scene, SceneClient, SceneLease, SceneServer,
+    CHIPS_MAX, Chip, Label, NewestOperation, Scene, SceneClient, SceneLease, SceneServer,
     SceneSnapshot, Spotlight,
 };
 pub use sentence_entries::{SentenceEntry, SentencePiece, sentence_pieces};
@@ -81,6 +83,8 @@ pub type MomentKey = (Option<flotilla_timeline::BranchId>, Time, u64);
 pub struct View {
     pub now: Time,
     pub narration: Narration,
+    /// The headline for a screen reader while the run plays. It changes no faster than it can be spoken.
+    pub announcement: Option<Narration>,
     pub follow_up: Option<FollowUp>,
     /// `true` in the free lab until the first action. The page then explains its parts.
     pub is_untouched: bool,
@@ -257,7 +261,7 @@ pub struct LogView {
     pub members_at_start: Configuration,
     /// Empty unless the server leads.
     pub progress: Vec<ProgressView>,
-    /// For a leader, while its newest entry is not committed.
+    /// For a leader, while its newest entry is not committed, or while the headline tells a commit.
     pub copies: Option<Copies>,
     /// The indices of the entries that are on their way to the end of this log, and the term of their sender.
     pub awaited: Option<(Range<u64>, Term)>,
@@ -307,15 +311,6 @@ impl LogView {
 
 fn is_write(entry: &Entry<SharedCommand>) -> bool {
     matches!(&entry.payload, Payload::Command(command) if !command.operation.is_read())
-}
-
-/// The servers that store an entry, and those of which its leader knows that.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Copies {
-    pub stored: NodeSet,
-    pub confirmed: Quorums,
-    /// The servers that have it only in memory, because their disks are slow.
-    pub awaiting_disk: NodeSet,
 }
 
 /// A column beside the logs, with a value for each server that has one.

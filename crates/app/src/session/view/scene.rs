@@ -6,16 +6,15 @@ use std::rc::Rc;
 
 use flotilla_decision::DecisionMark;
 use flotilla_explain::wording::InWords;
-use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Span, Term, Time};
-use flotilla_simulator::check::Count;
+use flotilla_raft::{AppendResult, Configuration, LogIndex, NodeId, NodeSet, Span, Term, Time};
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
-use flotilla_simulator::sim::{Server, SpanRange, Unwritten};
+use flotilla_simulator::sim::{LegEnd, Server, SpanRange, Unwritten};
 use flotilla_text::i18n::{Lang, Placeholder, list_with_and};
 pub use label::Label;
 
 use super::{
-    Acquaintance, ClientView, FlightContent, FlightView, LostFlight, NodeView, RequestView,
-    RoleView,
+    Acquaintance, ClientView, Counted, Counter, FlightContent, FlightView, LostFlight, NodeView,
+    RequestView, RoleView,
 };
 use crate::by_address::ByAddress;
 
@@ -28,8 +27,12 @@ pub struct Scene {
     pub now: f64,
     /// `true` while time runs.
     pub is_playing: bool,
-    /// `true` while the playing run stands at a turning point.
+    /// `true` while the playing run stands at a turning point or a commit.
     pub is_waiting: bool,
+    /// While the playing run stands for a request or a reply without latency, the part of its way that it has covered.
+    pub travelled: Option<f64>,
+    /// `true` during the first rounds of heartbeats that the user sees.
+    pub names_heartbeats: bool,
     /// `true` while clients write or read all the time.
     pub is_under_load: bool,
     /// Changes with every jump in time. Motions only connect scenes of the same take.
@@ -122,6 +125,24 @@ impl Scene {
         }
     }
 
+    /// `true` for a confirmation of entries that its leader has already committed without it.
+    pub fn is_needless(&self, flight: &FlightView) -> bool {
+        if let FlightContent::Appended {
+            result: AppendResult::Matched { match_index },
+            is_news: true,
+        } = flight.content
+            && let LegEnd::Node(leader) = flight.to
+            && let Some(leader) = self.server(leader)
+        {
+            let counts_replies = leader
+                .counter
+                .is_some_and(|counter| counter.of == Counted::Replies);
+            match_index.0 <= leader.commit_index && !counts_replies && flight.arrives > flight.sent
+        } else {
+            false
+        }
+    }
+
     /// The messages that have not left their server, each with `true` if a crash has just taken it.
     pub fn unsent(&self) -> impl Iterator<Item = (&FlightView, bool)> {
         let waiting = self.flights.iter().map(|flight| (flight, false));
@@ -132,6 +153,11 @@ impl Scene {
     /// Returns the part of its way at which a flight is drawn. While time stands, messages that have just left keep a
     /// distance from their sender: otherwise four requests for votes would look like one.
     pub fn progress(&self, flight: &FlightView) -> f64 {
+        if let Some(travelled) = self.travelled
+            && flight.is_instant()
+        {
+            return travelled;
+        }
         if let Some(resting_place) = flight.resting_place {
             let moves = self.is_playing && !flight.is_held;
             let covered = if moves {
@@ -172,9 +198,7 @@ pub struct SceneServer {
     pub commits_by_majority: bool,
     /// `true` if the violation or finding that is shown concerns this server.
     pub is_suspect: bool,
-    pub votes: Option<Quorums>,
-    /// The copies that a leader counts of its newest entry, while that is not committed.
-    pub copies: Option<Quorums>,
+    pub counter: Option<Counter>,
     pub last_index: u64,
     pub commit_index: u64,
     /// The amount by which the indices that are written are lower: 1 for a program that counts from 0.
@@ -204,8 +228,7 @@ impl SceneServer {
             is_stranded: false,
             commits_by_majority: true,
             is_suspect: false,
-            votes: None,
-            copies: None,
+            counter: None,
             last_index: 0,
             commit_index: 0,
             index_shift: 0,
@@ -286,40 +309,6 @@ impl SceneLease {
             left,
             share: left.0 as f64 / length.0.max(1) as f64,
         })
-    }
-}
-
-/// Progress towards a majority, or towards both majorities of a joint configuration.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Quorums {
-    pub counted: NodeSet,
-    pub voters: NodeSet,
-    /// Empty unless the configuration is joint.
-    pub outgoing: NodeSet,
-    /// The number of `voters` that are needed.
-    pub needed: usize,
-}
-
-impl From<Count> for Quorums {
-    fn from(count: Count) -> Self {
-        Self {
-            counted: count.nodes(),
-            voters: count.of().voters(),
-            outgoing: count.of().outgoing(),
-            needed: count.of().quorum_among(count.of().voters()),
-        }
-    }
-}
-
-impl Quorums {
-    /// Returns the counted and the needed servers of each majority, the old one first.
-    pub fn each(self) -> impl Iterator<Item = (usize, usize)> {
-        let sets = [
-            (self.outgoing, self.outgoing.len() / 2 + 1),
-            (self.voters, self.needed),
-        ];
-        let sets = sets.into_iter().filter(|(set, _)| !set.is_empty());
-        sets.map(move |(set, needed)| (self.counted.intersection(set).len(), needed))
     }
 }
 

@@ -4,11 +4,10 @@
 
 use std::rc::Rc;
 
-use flotilla_decision::{Decision, DecisionMark, Deed, DeedVerb, Operands, told_by};
+use flotilla_decision::{Decision, DecisionMark, Deed, DeedVerb, told_by};
 use flotilla_explain::Explained;
 use flotilla_explain::answer::WhyQuestion;
 use flotilla_explain::narration::Narration;
-use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::lesson::PicturePart;
 
 use crate::session::act::AskedQuestion;
@@ -164,23 +163,6 @@ impl DecisionChoice<'_> {
             && decision.hop != playback.run().hops().began();
         (!is_over && mark.fits(playback.run().world()) && has_room_for(&decision, playback))
             .then_some(mark)
-    }
-
-    /// Returns the server that the headline names as the winner of an election.
-    pub(crate) fn told_winner(&mut self) -> Option<NodeId> {
-        let playback = self.playback;
-        if !playback.is_unguided()
-            || !self.status().may_tell_win
-            || playback.is_too_fast()
-            || !self.headline().sentence.is_win()
-        {
-            return None;
-        }
-        let win = self.shown_decision()?;
-        win.checks.iter().find_map(|check| match check.operands {
-            Operands::Votes(_) => Some(win.server),
-            _ => None,
-        })
     }
 
     /// The decision that has just been made, while time stands at a turning point or a stop.

@@ -60,7 +60,7 @@ impl FigureMark {
             sign(LegendSign::Down),
             (Self::StruckName, texts.crashed()),
             sign(LegendSign::Timer),
-            sign(LegendSign::Votes),
+            sign(LegendSign::Counter),
             sign(LegendSign::Heartbeat),
             sign(LegendSign::River),
         ]
