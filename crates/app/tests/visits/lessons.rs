@@ -96,7 +96,7 @@ fn tour_at_end_of(id: &str) -> Scene {
 fn tour_shows_the_votes_and_the_followers_that_it_speaks_of() {
     for id in ["candidate", "majority-of-votes"] {
         let scene = tour_at_end_of(id);
-        let votes = scene.servers[0].votes.map(|votes| votes.needed);
+        let votes = scene.servers[0].counter.map(|votes| votes.quorums.needed);
         assert_eq!(votes, Some(3), "{id}");
         assert!(!scene.hidden.has(PicturePart::Counts), "{id}");
     }
