@@ -13,16 +13,23 @@ pub fn of(scenario: &Scenario, ending: &str) -> String {
     of_run(scenario) + "." + ending
 }
 
-/// For example `flotilla-seed7-logs-1.250s.svg`.
-pub fn of_picture(scenario: &Scenario, part: &str, at: Time, ending: &str) -> String {
-    let total_millis = at.0 / 1_000;
-    let seconds = total_millis / 1_000;
-    let millis = total_millis % 1_000;
-    format!(
-        "{}-{}-{seconds}.{millis:03}s.{ending}",
-        of_run(scenario),
-        plain(part)
-    )
+/// A name for the picture of each time, such as `flotilla-seed7-logs-1.250s.svg`.
+///
+/// Several pictures get numbers, as in `flotilla-seed7-logs-01-1.250s.svg`. Their times may be equal, and do not sort as text.
+pub fn of_pictures(scenario: &Scenario, part: &str, times: &[Time], ending: &str) -> Vec<String> {
+    let start = format!("{}-{}", of_run(scenario), plain(part));
+    let digits = times.len().to_string().len().max(2);
+
+    let names = (1..).zip(times).map(|(number, at)| {
+        let millis = at.0 / 1_000;
+        let time = format!("{}.{:03}s", millis / 1_000, millis % 1_000);
+        if times.len() == 1 {
+            format!("{start}-{time}.{ending}")
+        } else {
+            format!("{start}-{number:0digits$}-{time}.{ending}")
+        }
+    });
+    names.collect()
 }
 
 /// `raft-in-three-runs.toml`. A lecture without a title is called after its first run.
@@ -86,7 +93,18 @@ mod tests {
         scenario.title = "El clúster sin líder".into();
         assert_eq!(of(&scenario, "toml"), "el-cluster-sin-lider-seed7.toml");
         scenario.title = "…".into();
-        let picture = of_picture(&scenario, "Space-time diagram", Time(1_250_999), "svg");
-        assert_eq!(picture, "flotilla-seed7-space-time-diagram-1.250s.svg");
+        let picture = of_pictures(&scenario, "Space-time diagram", &[Time(1_250_999)], "svg");
+        assert_eq!(picture, ["flotilla-seed7-space-time-diagram-1.250s.svg"]);
+    }
+
+    #[test]
+    fn names_of_a_series_differ_and_sort_in_its_order() {
+        let scenario = Scenario::live(Default::default(), 7);
+        let mut times = vec![Time(9_900_000); 10];
+        times.extend([Time(9_900_400), Time(10_000_000)]);
+
+        let names = of_pictures(&scenario, "Logs", &times, "png");
+        assert_eq!(names[0], "flotilla-seed7-logs-01-9.900s.png");
+        assert!(names.is_sorted_by(|name, next| name < next), "{names:?}");
     }
 }

@@ -205,7 +205,7 @@ walk("several moments export as one sheet or separate files", async (page) => {
 
   const files = await save(page, "Cluster", { ...SVG, moments: 2, sheet: 1 }, 6);
   const names = files.map(({ name }) => name);
-  assert.deepEqual(names.slice(0, 2), ["a-leader-crashes-seed9-cluster-2.000s.svg", "a-leader-crashes-seed9-cluster-2.050s.svg"]);
+  assert.deepEqual(names.slice(0, 2), ["a-leader-crashes-seed9-cluster-01-2.000s.svg", "a-leader-crashes-seed9-cluster-02-2.050s.svg"]);
   const sizes = files.map(({ content }) => `${content}`.match(/viewBox="[^"]*"/)[0]);
   assert.equal(new Set(sizes).size, 1, "they fit over each other");
   await isMoment(page, before);

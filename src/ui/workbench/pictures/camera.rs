@@ -29,6 +29,15 @@ pub(crate) enum ImageFormat {
     Png,
 }
 
+impl ImageFormat {
+    const fn ending(self) -> &'static str {
+        match self {
+            Self::Svg => "svg",
+            Self::Png => "png",
+        }
+    }
+}
+
 /// The moments of a series, which starts at the playhead.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Moments {
@@ -129,39 +138,17 @@ impl Camera {
 
         let bounds = bounds(&shots);
         let shots_per_file = if settings.is_sheet { shots.len() } else { 1 };
-        let files = shots
-            .chunks(shots_per_file)
-            .zip(times.chunks(shots_per_file));
-        for (place, (shots, times)) in files.enumerate() {
+        let times = Vec::from_iter(times.into_iter().step_by(shots_per_file));
+        let script = self.session.script();
+        let names =
+            file_name::of_pictures(&script, &settings.part, &times, settings.format.ending());
+
+        for (place, (shots, name)) in shots.chunks(shots_per_file).zip(names).enumerate() {
             if place > 0 {
                 TimeoutFuture::new(APART_MILLIS).await;
             }
             let picture = Picture::new(shots, bounds, settings.ground, &Theme::current())?;
-            self.save_picture(&picture, times[0], settings).await?;
-        }
-        Ok(())
-    }
-
-    async fn save_picture(
-        &self,
-        picture: &Picture,
-        at: Time,
-        settings: &PictureSettings,
-    ) -> Result<(), JsValue> {
-        let ending = match settings.format {
-            ImageFormat::Svg => "svg",
-            ImageFormat::Png => "png",
-        };
-        let script = self.session.script();
-        let name = file_name::of_picture(&script, &settings.part, at, ending);
-
-        match settings.format {
-            ImageFormat::Svg => download::file(
-                &name,
-                "image/svg+xml",
-                &Array::of1(&picture.portable_svg()?.into()),
-            ),
-            ImageFormat::Png => save_bitmap(&picture.bitmap()?, &name).await?,
+            save_picture(&picture, &name, settings.format).await?;
         }
         Ok(())
     }
@@ -239,6 +226,18 @@ impl Camera {
             }
         }
     }
+}
+
+async fn save_picture(picture: &Picture, name: &str, format: ImageFormat) -> Result<(), JsValue> {
+    match format {
+        ImageFormat::Svg => download::file(
+            name,
+            "image/svg+xml",
+            &Array::of1(&picture.portable_svg()?.into()),
+        ),
+        ImageFormat::Png => save_bitmap(&picture.bitmap()?, name).await?,
+    }
+    Ok(())
 }
 
 async fn save_bitmap(canvas: &HtmlCanvasElement, name: &str) -> Result<(), JsValue> {
