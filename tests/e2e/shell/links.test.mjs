@@ -8,7 +8,7 @@ import { otherVisitor, walk } from "../support/harness.mjs";
 import { isInSight } from "../support/layout.mjs";
 import {
   alert, becomes, button, choose, counts, download, dropFiles, enter, fromMenu, inClock, isMoment, moment, newRun, node, openSettings,
-  reads, said, seek, stand, state, words,
+  reads, said, seek, stand, state, words, write,
 } from "../support/user.mjs";
 
 const VISITS = JSON.parse(await readFile(new URL("../../stored/visits.json", import.meta.url), "utf8"));
@@ -91,6 +91,15 @@ walk("links and runs from earlier versions still open", async (page) => {
     await counts(cells, 5);
     await eventually(async () => assert(await cells.last().evaluate(isInSight), value));
   }
+});
+
+walk("after a reload, the form goes on with the key of the last write", async (page) => {
+  await leave(page, 7);
+  await stand(page, 1_000_000);
+  await write(page, "score", "5");
+  await page.reload();
+  const field = (name) => page.getByRole("textbox", { name }).inputValue();
+  await eventually(async () => assert.deepEqual([await field(words.key), await field(words.value)], ["score", "6"]));
 });
 
 walk("a link shares the run and bad links do no harm", async (page) => {

@@ -38,7 +38,8 @@ pub(crate) struct OperationForm {
     lang: Lang,
 }
 
-/// The lab keeps what the user has typed. Any other run begins with a fresh form, because its texts may name the first write.
+/// The lab keeps what the user has typed. If it gets a run that has writes, as after a reload or from a link, the form goes on
+/// from them. Any other run begins with a fresh form, because its texts may name the first write.
 #[hook]
 pub(crate) fn use_operation_form(
     on_act: &Callback<Act>,
@@ -56,12 +57,20 @@ pub(crate) fn use_operation_form(
     };
 
     let of_lab = use_mut_ref(|| FIRST.map(str::to_owned));
+    let run_of_lab = use_mut_ref(|| None);
     use_effect_with((session.clone(), session.run_id(), is_lab), {
         let form = form.clone();
-        move |(session, _, _)| {
+        move |(session, run, _)| {
             let mut typed = FIRST.map(str::to_owned);
             if is_lab {
                 typed.clone_from(&of_lab.borrow());
+                let is_new_run = run_of_lab.replace(Some(*run)) != Some(*run);
+                if is_new_run
+                    && let Some(key) =
+                        session.timeline(|timeline| last_key(timeline.branch().script()))
+                {
+                    typed[0] = key;
+                }
                 typed[1] =
                     session.timeline(|timeline| unwritten(&typed[1], timeline.branch().script()));
             }
@@ -85,6 +94,13 @@ pub(crate) fn focus_key(lang: Lang) {
         focus(&input);
         input.select();
     }
+}
+
+/// The key of the script's last write, with which the next write is to compete.
+fn last_key(script: &Scenario) -> Option<String> {
+    let mut operations = script.steps.iter().filter_map(|step| step.verb.operation());
+    let write = operations.rfind(|operation| !operation.is_read())?;
+    Some(write.key().to_string())
 }
 
 /// Counts a number on past those that the script writes, so that a link or a restored run gets no second "x=1".
