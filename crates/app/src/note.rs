@@ -110,7 +110,7 @@ impl Note {
     }
 }
 
-/// The reason why a run is paused when it appears. It shows beside that run until the run plays.
+/// The reason why a run is paused when it appears. It shows beside that run until the user moves it or acts on it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Arrival {
     Restored,

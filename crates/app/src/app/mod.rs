@@ -461,11 +461,12 @@ impl App {
         let opens_run = matches!(act, Act::Open(_) | Act::Lecture(_));
         let goes_on = !matches!(act.kind(), ActKind::Preference | ActKind::Other);
         let run_before = self.session().run_id();
+        let steps_before = count_steps(self.session());
         self.failure = self.session().act(act).err();
         if let Some(run) = self.linked_run_mut() {
             if opens_run && run.session.run_id() != run_before {
                 run.set_arrival(Some(Arrival::Paused));
-            } else if goes_on && run.arrival() == Some(Arrival::Restored) {
+            } else if goes_on || count_steps(&run.session) != steps_before {
                 run.set_arrival(None);
             }
         }
@@ -777,6 +778,10 @@ impl App {
     pub const fn acts(&self) -> u32 {
         self.acts
     }
+}
+
+fn count_steps(session: &Session) -> usize {
+    session.timeline(|timeline| timeline.run().script().steps.len())
 }
 
 /// Forgets the run that was shown at a panic, unless the user reloads the page. Returns `true` if there was a panic

@@ -8,10 +8,12 @@ use flotilla_app::learn::{CardMsg, LearnMsg};
 use flotilla_app::note::{Arrival, Note};
 use flotilla_app::route::{ExamRoute, Route};
 use flotilla_app::screen::{Place, Screen};
+use flotilla_app::session::act::Act;
 use flotilla_app::{Msg, ScriptCall};
 use flotilla_course::{CHAPTERS, LessonSeries};
 
 use crate::browser::{Browser, Tab, project_file};
+use crate::controls::world;
 
 #[test]
 fn each_address_opens_its_screen_and_stays() {
@@ -136,6 +138,30 @@ fn link_shares_the_moment_and_back_returns_to_own_run() {
     assert_eq!(tab.app.arrival(), Some(Arrival::Shared));
     tab.traverse(-1);
     assert_eq!(tab.seed(), 8);
+}
+
+#[test]
+fn note_about_a_link_lasts_until_the_visitor_takes_over() {
+    let mut author = Tab::new();
+    author.make_run(7);
+    author.run_for(1_000);
+    author.send(Msg::CopyLink);
+
+    let leader = world(&author).leader().unwrap();
+    for act in [
+        Act::WriteTo(leader),
+        Act::Click(leader),
+        Act::Step,
+        Act::SeekEvent(1),
+    ] {
+        let mut tab = Tab::new();
+        tab.visit(&author.clipboard);
+        tab.act(Act::ChooseClient(leader));
+        assert_eq!(tab.app.arrival(), Some(Arrival::Shared));
+
+        tab.act(act);
+        assert_eq!(tab.app.arrival(), None);
+    }
 }
 
 #[test]
