@@ -51,6 +51,12 @@ walk("an old leader sees only its own log and what the others have confirmed", a
   await showView(page, "Messages");
   await showView(page, "Cluster");
   await goes(showEverything(page));
+
+  // The headline is about S1, so Why? does not ask about the stuck write.
+  await choose(page, "S1", "See what S1 knows");
+  await page.locator(".words > .why").click();
+  await goes(showEverything(page));
+  await page.getByRole("heading", { level: 2, name: /^S1/ }).waitFor();
 }, LAPTOP);
 
 walk("a screen reader cannot tell a crashed leader from one that is cut off", async (page) => {

@@ -217,6 +217,24 @@ fn all_that_tells_more_ends_the_view() {
 }
 
 #[test]
+fn why_beside_a_belief_explains_that_server() {
+    let mut tab = cluster(1);
+    let old = leader(&tab);
+    tab.act(Act::Do(Verb::Isolate(old.into())));
+    tab.act(Act::WriteTo(old));
+    tab.run_for(3_000);
+    assert_eq!(tab.app.session().why_of_belief(), None);
+
+    for server in [old, follower(&tab)] {
+        tab.send(Msg::SeeAs(Some(server)));
+        let act = tab.app.session().why_of_belief().unwrap();
+        tab.send(Msg::AskWhy(WhyButton::Headline, act));
+        assert_eq!(tab.app.session().selected(), Some(Selection::Node(server)));
+        assert!(tab.app.details().is_open);
+    }
+}
+
+#[test]
 fn answer_about_a_waiting_write_leads_to_the_old_leader() {
     let mut tab = cluster(1);
     let old = leader(&tab);

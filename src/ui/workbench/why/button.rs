@@ -29,7 +29,10 @@ pub(crate) fn button_of_latest(context: &RunContext) -> Html {
 /// Without a question, the button stays in its place, so that neither the headline nor the focus jumps.
 fn why_button(context: &RunContext, asked: Option<AskedQuestion>) -> Html {
     let state = context.app.state();
-    if !state.offers_why() || context.arrangement.cut.is_some() {
+    let of_belief = context.session.why_of_belief();
+    // Only the side panel explains a server.
+    let lacks_panel = of_belief.is_some() && !context.has_tools();
+    if !state.offers_why() || context.arrangement.cut.is_some() || lacks_panel {
         return Html::default();
     }
 
@@ -47,9 +50,8 @@ fn why_button(context: &RunContext, asked: Option<AskedQuestion>) -> Html {
             }
         )
     };
-    let act = context
-        .session
-        .why_of_click()
+    let act = of_belief
+        .or_else(|| context.session.why_of_click())
         .or(asked.map(WhyAct::Ask))
         .or_else(|| has_decision().then_some(WhyAct::Open));
     let hint = act

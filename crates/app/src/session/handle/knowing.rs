@@ -6,6 +6,8 @@ use flotilla_raft::NodeId;
 use flotilla_text::i18n::Lang;
 
 use super::Session;
+use crate::session::act::WhyAct;
+use crate::session::selection::Selection;
 use crate::session::stage::known_scene::known_scene;
 use crate::session::view::{Knowledge, Scene};
 use crate::session::viewpoint::Viewpoint;
@@ -33,6 +35,11 @@ impl Session {
         let shown = self.shown();
         let viewpoint = shown.viewpoint.as_ref()?;
         viewpoint.headline(shown.playback.run().world(), lang)
+    }
+
+    /// The meaning of *Why?* while the headline is a server's belief: the same as a click on that server's name.
+    pub fn why_of_belief(&self) -> Option<WhyAct> {
+        Some(WhyAct::Select(Selection::Node(self.viewer()?)))
     }
 
     /// The server whose ignorance is a part of the answer to this question.
