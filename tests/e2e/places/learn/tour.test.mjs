@@ -57,6 +57,17 @@ walk("a newcomer takes the tour on a phone, and the bar stands still", async (pa
   await page.getByText(/Question 1 of/).waitFor();
 }, { ...PHONE, isFirstVisit: true });
 
+walk("the first card has the servers of the second, and Write stands under the client", async (page) => {
+  await open(page, "one-server");
+  await node(page, "S5").waitFor();
+
+  await open(page, "you-write");
+  const write = button(page, words.write);
+  await write.waitFor();
+  const [client, { x }] = await Promise.all([page.locator(".stage-client").boundingBox(), write.boundingBox()]);
+  assert(Math.abs(x - client.x) < 100, `${x} and ${client.x}`);
+}, { viewport: { width: 1366, height: 650 } });
+
 walk("a remote turns the captions, and a double click answers nothing", async (page) => {
   await open(page, "one-server");
   await counts(page.locator(".transport, .stage-client"), 0);
