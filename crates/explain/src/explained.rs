@@ -68,9 +68,11 @@ impl Explained for Run {
     fn resting_headline(&self, situation: Situation) -> RestingHeadline {
         let steps = &self.scenario().steps[..self.steps_taken()];
         let last_cut = steps.iter().rfind(|step| step.verb.cuts_network());
+        let last_action = steps.iter().rfind(|step| step.verb.is_action());
         let past = ActionPast {
             before: &self.observer().before_action,
             last_cut: last_cut.map(|step| step.at),
+            last_verb: last_action.map(|step| &step.verb),
             lasting: self.narration().lasting_news(),
         };
         RestingHeadline::of(situation, past, observers(self))

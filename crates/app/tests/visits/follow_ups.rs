@@ -4,6 +4,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::view::RequestFlaw;
 use flotilla_app::session::{FollowUp, NextQuestion, Remedy, Session};
 use flotilla_app::what_if::{Contrast, RunChange};
+use flotilla_explain::wording::WriteName;
 use flotilla_raft::NodeSet;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::Config;
@@ -291,7 +292,11 @@ fn follow_up_names_the_write_that_the_headline_does_not() {
     step(&session, "heal = true");
     follow_up_at_rest(&session);
     read(&session);
-    let retry = Remedy::RetryOf(1, "x=1".to_owned());
+    let write = Operation::Put {
+        key: "x".into(),
+        value: "1".into(),
+    };
+    let retry = Remedy::RetryOf(1, WriteName::of(&write));
     assert_eq!(follow_up_at_rest(&session), Some(retry.into()));
 }
 

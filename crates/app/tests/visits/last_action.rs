@@ -492,3 +492,144 @@ fn stale_read_before_the_last_action_is_told_as_earlier() {
     let words = headline(&at_rest(session));
     assert!(words.starts_with("This run went wrong earlier."), "{words}");
 }
+
+/// The headline at rest, its question, and the answer with its causes.
+fn rest_and_why(session: Session) -> (String, String, String) {
+    let session = at_rest(session);
+    let question = session.view().narration.question.clone().unwrap();
+    let why = in_words(&answer(&session), &session);
+    (headline(&session), question.say(Lang::English), why)
+}
+
+#[test]
+fn last_request_comes_before_a_write_that_has_ended_since() {
+    let cases = [
+        (
+            "request = { get = 'y', node = 'S3' }",
+            "The client has read y: there is no value.",
+            "Why could S3 serve the read?",
+        ),
+        (
+            "request = { get = 'y', node = 'S1' }",
+            "The client could not read y.",
+            "Why did the read get no value?",
+        ),
+        (
+            "remove = 'S5'",
+            "S5 has left.",
+            "Why are these the members now?",
+        ),
+    ];
+    for (verb, words, asked) in cases {
+        let session = pressed(&["isolate = 'S1'", WRITE]);
+        skip(&session, 2);
+        step(&session, verb);
+
+        let (told, question, _) = rest_and_why(session);
+        assert!(told.starts_with(words), "{told} instead of {words}");
+        assert_eq!(question, asked);
+    }
+}
+
+#[test]
+fn last_write_comes_before_other_fates() {
+    let session = pressed(&[
+        CUT,
+        WRITE,
+        "request = { put = 'y', value = '2', beside = 'S1' }",
+    ]);
+    skip(&session, 1);
+    step(
+        &session,
+        "request = { put = 'z', value = '3', node = 'S4' }",
+    );
+
+    let (told, question, _) = rest_and_why(session);
+    assert!(told.starts_with("No leader has accepted z=3."), "{told}");
+    assert_eq!(question, "Why has no leader accepted z=3?");
+}
+
+#[test]
+fn write_that_the_leader_refuses_has_reached_it() {
+    let session = at_rest(file_at("refused-during-a-transfer", 2_000));
+    assert_eq!(answer(&session).principle, Some(Principle::TRANSFER));
+
+    let (told, question, why) = rest_and_why(session);
+    assert_eq!(told, "No leader has accepted y=7. S2 leads. S5 is paused.");
+    assert_eq!(question, "Why has no leader accepted y=7?");
+    assert_names(
+        &why,
+        &["S2 rejected the request, because it was transferring leadership to S5"],
+    );
+}
+
+#[test]
+fn deletion_has_its_name_in_words() {
+    let delete = "request = { delete = 'score', beside = 'S3' }";
+    let cases: [(&[&str], &str); 4] = [
+        (&[delete], "Why is “delete score” saved?"),
+        (&[CUT, delete], "Why is “delete score” stuck?"),
+        (&[CUT, delete, "heal = true"], "Why is “delete score” gone?"),
+        (
+            &[delete, "crash = 'S3'"],
+            "Why has “delete score” survived?",
+        ),
+    ];
+    for (steps, asked) in cases {
+        let (told, question, why) = rest_and_why(pressed(steps));
+        assert_eq!(question, asked);
+        assert!(told.starts_with("“delete score”"), "{told}");
+        assert!(!why.contains('−'), "{why}");
+    }
+}
+
+#[test]
+fn servers_without_a_vote_are_named_and_not_counted() {
+    let (_, _, why) = rest_and_why(file_at("only-a-learner-runs", 3_000));
+    assert_names(
+        &why,
+        &["Every voter is down", "S3 is running, but it is a learner"],
+    );
+    assert!(!why.contains("could count on"), "{why}");
+
+    let cases: [(&[&str], &str, &str); 3] = [
+        (
+            &["add_learner = 'S6'", "crash = ['S1', 'S2', 'S3']"],
+            "Only 2 of 5 voters are running, so nobody can win.",
+            "S6 is running, but it is a learner",
+        ),
+        (
+            &["add_learner = 'S6'", OUTAGE],
+            "S3 cannot commit: it can count on only 2 of 5 voters.",
+            "S6 is running, but it is a learner",
+        ),
+        (
+            &["remove = 'S5'", "crash = ['S2', 'S3']"],
+            "Only 2 of 4 voters are running, so nobody can win.",
+            "S5 is up, but was removed",
+        ),
+    ];
+    for (steps, words, reason) in cases {
+        let (told, _, why) = rest_and_why(pressed(steps));
+        assert_eq!(told, words);
+        assert_names(&why, &[reason]);
+    }
+}
+
+#[test]
+fn clients_that_skip_operations_do_not_keep_writing() {
+    let session = file_at("overloaded-clients", 3_000);
+    assert_eq!(
+        headline(&session),
+        "Clients wait so long that they skip operations. S1 leads."
+    );
+    let why = in_words(&answer(&session), &session);
+    assert_names(
+        &why,
+        &["one operation at a time", "waited there for", "30 ms"],
+    );
+
+    step(&session, "network = { latency = '1ms' }");
+    skip(&session, 2_000);
+    assert_eq!(headline(&session), "S1 leads, and clients keep writing.");
+}

@@ -93,7 +93,7 @@ fn come_to_rest(session: &Session) -> String {
     println!("{words}\n  {title} {answer}");
     if let Some(result) = rest.writes().first() {
         assert!(
-            title.contains(&result.writes.last().unwrap().name),
+            title.contains(&result.writes.last().unwrap().name.say(Lang::English)),
             "{title}"
         );
     }
@@ -523,7 +523,7 @@ fn story_tells_equal_commands_apart() {
 #[test]
 fn headline_names_a_deletion_and_an_odd_key() {
     for (write, words) in [
-        ("delete = 'x'", "The deletion of x is saved."),
+        ("delete = 'x'", "“delete x” is saved."),
         ("put = 'x ', value = ''", "\"x \"=\"\" is saved."),
     ] {
         let session = after("", &request("1s", write, "S3"), 2);

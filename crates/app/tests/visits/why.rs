@@ -7,10 +7,13 @@ use flotilla_app::session::view::RequestFlaw;
 use flotilla_app::session::{AskedQuestion, DecisionView, WhyAct};
 use flotilla_course::AnswerTopic;
 use flotilla_decision::Operands;
-use flotilla_explain::answer::Reasoning;
+use flotilla_explain::answer::{Reasoning, WhyQuestion};
 use flotilla_explain::state::Subject;
 use flotilla_explain::wording::{Principle, Reason};
-use flotilla_raft::{LogIndex, NodeId};
+use flotilla_explain::{Explained, Run};
+use flotilla_raft::{LogIndex, NodeId, Rule, Time};
+use flotilla_simulator::scenario::parse;
+use flotilla_simulator::sim::Happening;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Timeline;
 
@@ -213,4 +216,38 @@ fn pause_and_reload_keep_the_moment_before_an_open_answer() {
     let states =
         [reloaded, tab].map(|tab| (tab.app.session().moment(), tab.app.session().is_playing()));
     assert_eq!(states, [(own, false); 2]);
+}
+
+/// Nothing is broken in these runs. A write leaves just before a heartbeat, which overtakes it on some links.
+#[test]
+fn leader_that_goes_back_knows_of_the_overtaking() {
+    let mut answers = 0;
+    for micros in (1_000_000..1_050_000).step_by(500) {
+        let text = format!(
+            "title = 'T'\nuntil = '2s'\nstep = [{{ at = '0s', timeout = 'S2' }},
+            {{ at = '{micros}us', request = {{ put = 'y', value = '7', node = 'S2' }} }}]"
+        );
+        let mut run = Run::of(parse(&text).unwrap());
+        run.run_to(Time(micros));
+
+        while run.world().now() < Time(micros + 100_000) {
+            run = run.clone().at_event(run.world().events() + 1);
+            for happening in run.world().happenings() {
+                let Happening::Rule(leader, Rule::BackUp { of, .. }) = *happening else {
+                    continue;
+                };
+                let answer = run.answer(WhyQuestion::BackUp(leader, of));
+                let words = answer.say(Lang::English);
+                assert!(
+                    words.contains("had overtaken it") && !answer.is_incomplete,
+                    "{words}"
+                );
+
+                let mut causes = answer.causes.iter();
+                assert!(causes.any(|cause| cause.say(run.script(), Lang::English).contains("y=7")));
+                answers += 1;
+            }
+        }
+    }
+    assert!(answers > 0);
 }

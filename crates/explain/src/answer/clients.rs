@@ -12,13 +12,12 @@ use super::reasoner::Reasoner;
 use super::silence::{self, ended_reign};
 use super::{blame, damage, elections, lab_clients, lag, logs};
 use crate::facts::{
-    BlamedFaults, EntryStanding, MessageRoute, has_lost_result, is_between_servers,
+    BlamedFaults, EntryStanding, MessageRoute, SEARCHED_MAX, has_lost_result, is_between_servers,
     overlapping_write, reach,
 };
-use crate::narration::short_form;
 use crate::observed::{Career, FaultKind, Period};
 use crate::state::{Subject, Why};
-use crate::wording::{Capital, CauseNote, InWords, Principle, Reason, TheClient};
+use crate::wording::{Capital, CauseNote, InWords, Principle, Reason, TheClient, WriteName};
 
 /// The clauses on which the reason for a served read rests.
 const READ_CLAUSES: &[Clause] = &[
@@ -34,7 +33,10 @@ pub(super) fn read(why: &mut Reasoner<'_>, server: NodeId, operation: u64) -> Op
 
     why.rest_on_request(operation);
     if let Some(write) = overlapping_write(why.world.operation(operation)?, why.run) {
-        why.say(Reason::Overlapped(short_form(&write.operation), operation));
+        why.say(Reason::Overlapped(
+            WriteName::of(&write.operation),
+            operation,
+        ));
         why.rest_on_request(write.number);
     }
 
@@ -91,6 +93,40 @@ pub(super) fn failed_read(why: &mut Reasoner<'_>, operation: u64) -> Option<Prin
     let state = Why::in_run(Subject::Operation(operation), why.run)?;
     why.say_each(Description::of(&state, why.run));
     state_of(why, operation).or(Some(Principle::FIND_LEADER))
+}
+
+/// Says that a load asks faster than its clients get results, and what has delayed one of the latest.
+pub(super) fn skipped_operations(why: &mut Reasoner<'_>) -> Option<Principle> {
+    let world = why.world;
+    why.say(Reason::QueuesAreFull);
+
+    // Only a write tells what delays a commit.
+    let served = || {
+        let newest_first = world.operations().iter().rev();
+        newest_first.filter(|record| matches!(record.outcome, Outcome::Ok(_)))
+    };
+    let write = served()
+        .take(SEARCHED_MAX)
+        .find(|record| !record.operation.is_read());
+    let Some(served) = write.or_else(|| served().next()) else {
+        return Some(Principle::COMMIT);
+    };
+    let took = served.ended?.since(served.began?);
+    let queued = served.began?.since(served.asked);
+    why.say(Reason::WaitedInQueue(
+        InWords(queued),
+        InWords(took),
+        served.number,
+    ));
+
+    if let EntryStanding::Committed(entry) = EntryStanding::of(served.number, why.run.witness) {
+        logs::late_commit(why, entry.index, entry.at);
+    }
+    Some(if served.operation.is_read() {
+        Principle::READ
+    } else {
+        Principle::COMMIT
+    })
 }
 
 /// `None` unless a follower knew how far to apply the log for a read, and had not got that far.
@@ -570,6 +606,14 @@ fn state_at_server(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> 
         Outcome::Failed(OperationFailure::Down(server)) => why
             .silently(|why| was_stopped(why, server, operation, period))
             .then_some(Principle::FIND_LEADER),
+        Outcome::Failed(OperationFailure::NotLeader(_))
+            if let Some((leader, Refusal::HandsOver { to })) =
+                why.run.witness.operation_history(operation).refused =>
+        {
+            why.rest_on_last(FaultKind::Transfer, period.end);
+            blame::name(why, MessageRoute::round_trip(leader, to, period));
+            Some(Principle::TRANSFER)
+        }
         Outcome::Failed(OperationFailure::NotLeader(server)) if record.operation.is_read() => {
             Some(not_leader(why, server, record, period))
         }

@@ -7,12 +7,12 @@ use flotilla_simulator::sim::{ClockRate, Happening, OperationRecord, ReadMode, S
 use super::reasoner::Reasoner;
 use super::{blame, clients, elections, lag, liveness, logs, silence};
 use crate::facts::{ClientKnowledge, MessageRoute, had_not_applied, missed_write, unapplied_write};
-use crate::narration::{BrokenAssumption, short_form};
+use crate::narration::BrokenAssumption;
 use crate::observed::majority::newest_configuration;
 use crate::observed::{
     Ballot, Commit, EmptyDisk, FaultKind, Occasion, OperationEntry, Period, Reign, Replier,
 };
-use crate::wording::{CauseNote, InWords, Principle, Reason, RuleTitles, Several};
+use crate::wording::{CauseNote, InWords, Principle, Reason, RuleTitles, Several, WriteName};
 
 /// The kind of harm decides which broken assumptions can have had a part.
 #[derive(Clone, Copy)]
@@ -361,7 +361,7 @@ fn missed_by_read(
     why.rest_on_request(read.number);
     if ClientKnowledge::of(write, why.run) == ClientKnowledge::SavedButLost {
         why.say(Reason::WriteWasLost(
-            short_form(&write.operation),
+            WriteName::of(&write.operation),
             write.number,
         ));
         return lost_write(why, write.number);
@@ -391,7 +391,7 @@ fn stale_state(
     let replier = why.run.chronicle.replier(read.number, why.world)?;
     let entry = why.run.witness.entries_of(write.number).next()??;
     let commit = why.run.witness.commit(entry.index)?;
-    let name = short_form(&write.operation);
+    let name = WriteName::of(&write.operation);
 
     if let Some(term) = replier.led.filter(|&term| term < entry.term) {
         why.say(Reason::StillLed(server, term, read.number));

@@ -11,7 +11,8 @@ use super::{Description, blame, damage, lag, logs, members};
 use crate::facts::{
     BlamedFaults, ElectionStanding, Leaders, MessageRoute, MissingVotesCause, NoWinnerCause,
     RefusalGround, best_team, dividing_faults, hopeless_wait, is_stranded, missed_voters,
-    punctual_voters, reach, running_servers, team, without_faults,
+    punctual_voters, reach, removed_but_running, running_learners, running_servers, team,
+    without_faults,
 };
 use crate::observed::majority::{log_end, newest_configuration};
 use crate::observed::{
@@ -217,6 +218,13 @@ fn present_election(why: &Reasoner<'_>, candidate: &Server, voters: Count) -> Me
 pub(super) fn no_majority(why: &mut Reasoner<'_>) -> Option<Principle> {
     let voters = match best_team(running_servers(why.world), why.world) {
         Some((_, team)) if team.is_quorum() => return None,
+        // A learner has no use for a majority.
+        Some((server, team)) if running_learners(why.world).contains(server.id()) => {
+            let stopped = MessageRoute::at_servers(team.of().electorate(), why.now());
+            why.without_causes(|why| blame::name(why, stopped));
+            without_vote(why, server.id(), team);
+            team.of().electorate()
+        }
         Some((server, team)) => {
             too_few_anywhere(why, server.id(), team);
             team.of().electorate()
@@ -331,6 +339,36 @@ fn say_too_few(
         why.say(Reason::DownToo(Several(crashed_behind_cut)));
     }
 
+    without_vote(why, server, count);
+
+    if count.is_majority() {
+        why.say(Reason::MajorityTooFew);
+        why.setting(CauseNote::ChangedRules(RuleTitles(
+            world.config().raft.policy,
+        )));
+    }
+}
+
+/// Says why these servers run, and still do not count.
+pub(super) fn say_uncounted(why: &mut Reasoner<'_>, servers: NodeSet) {
+    let learners = running_learners(why.world).intersection(servers);
+    if !learners.is_empty() {
+        why.say(Reason::UpButLearners(Several(learners)));
+    }
+    let removed = removed_but_running(why.world).intersection(servers);
+    if !removed.is_empty() {
+        why.say(Reason::UpButRemoved(Several(removed)));
+    }
+}
+
+/// Accounts for the members of a server's team that have no vote.
+fn without_vote(why: &mut Reasoner<'_>, server: NodeId, count: Count) {
+    let world = why.world;
+    let reached = world
+        .server(server)
+        .map_or(NodeSet::EMPTY, |server| team(server, world));
+    say_uncounted(why, reached.difference(count.of().electorate()));
+
     // A membership change has a part if the team would do among the first voters.
     let first = world.config().nodes;
     if 2 * first.intersection(reached).len() > first.len() {
@@ -340,13 +378,6 @@ fn say_too_few(
             why.rest_on_last(FaultKind::Membership(id), world.now());
         }
         members::promoted_unheard(why, server, count.others().difference(first));
-    }
-
-    if count.is_majority() {
-        why.say(Reason::MajorityTooFew);
-        why.setting(CauseNote::ChangedRules(RuleTitles(
-            world.config().raft.policy,
-        )));
     }
 }
 

@@ -10,11 +10,11 @@ use crate::facts::{
     EntryStanding, FateChange, Holdup, WriteFate, current_leader, effective_entry,
     first_overwritten, has_fates, is_committed, old_leader_with, overtaking_write, recent_indices,
 };
-use crate::narration::{FateQuestion, NamedWrite, short_form, write_at};
+use crate::narration::{FateQuestion, NamedWrite, write_at};
 use crate::observed::majority::log_end;
 use crate::observed::{Observers, OperationEntry, Period};
 use crate::state::{Subject, Why};
-use crate::wording::{CauseNote, InWords, Principle, Reason, Several, TheClient};
+use crate::wording::{CauseNote, InWords, Principle, Reason, Several, TheClient, WriteName};
 
 pub(super) fn explain(why: &mut Reasoner<'_>, asked: &FateQuestion) -> Option<Principle> {
     let write = &asked.write;
@@ -27,8 +27,12 @@ pub(super) fn explain(why: &mut Reasoner<'_>, asked: &FateQuestion) -> Option<Pr
         WriteFate::Uncommitted => uncommitted(why, write),
         WriteFate::Untaken => untaken(why, write),
     };
-    details_of_open_write(why, write.request);
-    rule
+    let rule_of_details = details_of_open_write(why, write.request);
+
+    // A leader that has refused the write had been found.
+    let is_refused =
+        asked.fate == WriteFate::Untaken && rule_of_details == Some(Principle::TRANSFER);
+    if is_refused { rule_of_details } else { rule }
 }
 
 fn without_result(why: &mut Reasoner<'_>, write: &NamedWrite) -> Option<Principle> {
@@ -81,8 +85,8 @@ fn untaken(why: &mut Reasoner<'_>, write: &NamedWrite) -> Option<Principle> {
     Some(Principle::FIND_LEADER)
 }
 
-/// Adds the answer to a click on the write, without the state of its latest attempt.
-fn details_of_open_write(why: &mut Reasoner<'_>, request: u64) -> Option<()> {
+/// Adds the answer to a click on the write, without the state of its latest attempt. Returns that answer's rule.
+fn details_of_open_write(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     let state = Why::in_run(Subject::Operation(request), why.run)?;
     let mut details = Description::of(&state, why.run);
     details.retain(|reason| {
@@ -90,9 +94,9 @@ fn details_of_open_write(why: &mut Reasoner<'_>, request: u64) -> Option<()> {
     });
     why.say_each(details);
 
-    clients::state_of(why, request);
+    let rule = clients::state_of(why, request);
     why.say_each(prospect_of_request(request, why.run));
-    Some(())
+    rule
 }
 
 fn saved(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
@@ -143,8 +147,8 @@ pub(super) fn rest_on_retry(why: &mut Reasoner<'_>, request: u64) {
 pub(super) fn late_write(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     let record = why.world.operation(request)?;
     let later = overtaking_write(record, why.run)?;
-    let own_name = short_form(&record.operation);
-    let later_name = short_form(&later.operation);
+    let own_name = WriteName::of(&record.operation);
+    let later_name = WriteName::of(&later.operation);
 
     why.say(Reason::OrderInLog(
         own_name.clone(),
@@ -206,7 +210,7 @@ fn committed(why: &mut Reasoner<'_>, request: u64) -> Option<(OperationEntry, Pr
     let entry = effective_entry(request, why.run)?;
     let OperationEntry { index, term, .. } = entry;
     let commit = why.run.witness.commit(index)?;
-    let write = short_form(&why.world.operation(request)?.operation);
+    let write = WriteName::of(&why.world.operation(request)?.operation);
     why.rest_on_request(request);
 
     if commit.term == term {
@@ -237,7 +241,7 @@ fn committed(why: &mut Reasoner<'_>, request: u64) -> Option<(OperationEntry, Pr
 }
 
 /// For a committed entry that no leader has counted in its own term.
-fn commit_in_fact(write: String, entry: OperationEntry, run: Observers<'_>) -> Reason {
+fn commit_in_fact(write: WriteName, entry: OperationEntry, run: Observers<'_>) -> Reason {
     if run.witness.is_committed_indirectly(entry.index) {
         Reason::CommittedIndirectly(write, entry.index, entry.term)
     } else {
@@ -248,7 +252,7 @@ fn commit_in_fact(write: String, entry: OperationEntry, run: Observers<'_>) -> R
 /// Says that a write which still waits is committed. `None` if it is not.
 pub(super) fn earlier_commit(request: u64, run: Observers<'_>) -> Option<Reason> {
     let entry = effective_entry(request, run).filter(|_| has_fates(run))?;
-    let write = short_form(&run.world.operation(request)?.operation);
+    let write = WriteName::of(&run.world.operation(request)?.operation);
 
     Some(if run.witness.last_committed() < Some(entry.index) {
         commit_in_fact(write, entry, run)

@@ -8,53 +8,57 @@ use flotilla_simulator::sim::{Happening, MessageSummary};
 use super::logs::{self, received};
 use super::reasoner::Reasoner;
 use super::{blame, damage};
-use crate::facts::{BlamedFaults, MessageRoute, overtaken_entry};
+use crate::facts::{BlamedFaults, MessageRoute};
 use crate::observed::majority::log_end;
 use crate::observed::{FaultKind, MissedCommit, Period, rules_of};
 use crate::wording::{CauseNote, Principle, Reason, Several};
 
 /// The last event is the rejection, or its arrival at the leader.
 pub(super) fn rejection(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
-    let (leader, index) = why
-        .world
-        .happenings()
-        .iter()
-        .find_map(|happening| match *happening {
-            Happening::Rule(
-                server,
-                Rule::LogMismatch {
-                    from,
-                    prev_log_index,
-                    ..
+    let follower = why.world.server(id)?;
+    let (leader, leaders_term, index) =
+        why.world
+            .happenings()
+            .iter()
+            .find_map(|happening| match *happening {
+                Happening::Rule(
+                    server,
+                    Rule::LogMismatch {
+                        from,
+                        prev_log_index,
+                        ..
+                    },
+                ) if server == id => {
+                    Some((from, follower.hard_state().current_term, prev_log_index))
+                }
+                Happening::Delivered(head) if head.from == id => match head.says {
+                    MessageSummary::AppendEntriesReply(AppendResult::Conflict {
+                        prev_log_index,
+                        ..
+                    }) => Some((head.to, head.term, prev_log_index)),
+                    _ => None,
                 },
-            ) if server == id => Some((from, prev_log_index)),
-            Happening::Delivered(head) if head.from == id => match head.says {
-                MessageSummary::AppendEntriesReply(AppendResult::Conflict {
-                    prev_log_index,
-                    ..
-                }) => Some((head.to, prev_log_index)),
                 _ => None,
-            },
-            _ => None,
-        })?;
+            })?;
     why.say_by_rules(
         Reason::LogsDiffered(id, leader, index),
         &[Clause::AppendPrevious, Clause::AppendConflict],
     );
     why.relies_on(leader, id, why.world.now());
 
-    let end = log_end(why.world.server(id)?);
+    let rejection = why.run.chronicle.rejections.last(id, leaders_term, index);
+    let end = rejection.map_or(log_end(follower), |rejection| rejection.end);
     let term = why
         .world
         .server(leader)?
         .log()
         .term_at(index)
         .unwrap_or_default();
-    match overtaken_entry(why.world.server(id)?, why.world) {
-        Some(flight) => {
+    match rejection.and_then(|rejection| rejection.overtaken) {
+        Some(sent) => {
             why.say(Reason::EntryWasOvertaken(id, end.1.next()));
             logs::origin_of(why, leader, index, term);
-            let way = MessageRoute::one_way(leader, id, why.since(flight.sent()));
+            let way = MessageRoute::one_way(leader, id, why.since(sent));
             BlamedFaults::on(why.run, way)
                 .only(|fault| {
                     matches!(fault.kind, FaultKind::SlowLink(..) | FaultKind::Delayed(..))

@@ -21,7 +21,7 @@ use crate::observed::{
     Career, FaultKind, Observers, Occasion, OperationEntry, Period, Reign, ReignEnd, Removal,
     RemovedBy, rules_of,
 };
-use crate::wording::{CauseNote, InWords, Principle, Reason, Several, Share};
+use crate::wording::{CauseNote, InWords, Principle, Reason, Several, Share, WriteName};
 
 /// The last message that the server has got in the world's last event.
 pub(super) fn received(server: NodeId, world: &World) -> Option<MessageHead> {
@@ -233,7 +233,7 @@ fn inherited_write(
     why: &Reasoner<'_>,
     leader: &Server,
     index: LogIndex,
-) -> Option<(LogIndex, String)> {
+) -> Option<(LogIndex, WriteName)> {
     let indices = recent_indices(index);
     let (earlier, write) = indices
         .take_while(|&covered| {

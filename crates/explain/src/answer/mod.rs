@@ -28,15 +28,16 @@ mod silence;
 
 pub use cause::Cause;
 pub(crate) use description::Description;
+use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::Lang;
 use reasoner::Reasoner;
 
-use crate::facts::Holdup;
+use crate::facts::{Holdup, NoWinnerCause};
+use crate::narration::Narration;
 pub use crate::narration::WhyQuestion;
-use crate::narration::{Narration, short_form};
 use crate::observed::Observers;
 use crate::state::{Explanation, Outlook, Subject, Why};
-use crate::wording::{Principle, Reason};
+use crate::wording::{Principle, Reason, WriteName};
 
 /// The number of reasons in an answer's first paragraph.
 const FIRST_REASONS: usize = 2;
@@ -205,6 +206,7 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         | WhyQuestion::WaitingWrite(_, request, holdup) => holdups::waiting(why, request, holdup),
         WhyQuestion::OutOfReach(.., request) => holdups::waiting(why, request, Holdup::NoLeader),
         WhyQuestion::FailedRead(operation) => clients::failed_read(why, operation),
+        WhyQuestion::SkippedOperations => clients::skipped_operations(why),
         WhyQuestion::SilentLearners(servers, leader) => {
             members::silent_learners(why, servers, leader)
         }
@@ -227,6 +229,9 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
 
 fn nobody_can_win(why: &mut Reasoner<'_>) -> Option<Principle> {
     why.say_each(obstacle::of_cluster(why.world));
+    if let Some(NoWinnerCause::TooFewUp { .. }) = NoWinnerCause::of(why.world) {
+        elections::say_uncounted(why, why.world.servers().iter().map(Server::id).collect());
+    }
     match why.world.leader() {
         Some(_) => elections::no_majority(why),
         None => elections::no_leader(why),
@@ -254,7 +259,7 @@ fn trace_state(
         Subject::Node(server) => elections::state_of(why, server),
         Subject::Entry { node, index } => logs::state_of(why, node, index),
         Subject::Operation(number) if is_lost => {
-            let write = short_form(&world.operation(number)?.operation);
+            let write = WriteName::of(&world.operation(number)?.operation);
             why.say(Reason::WriteWasLost(write, number));
             damage::lost_write(why, number)
         }

@@ -4,7 +4,7 @@ use flotilla_simulator::sim::{ReadMode, SearchStatus, World};
 
 use crate::facts::{EntryStanding, Holdup, MissingResult, NoWinnerCause};
 use crate::observed::Observers;
-use crate::wording::{Principle, Reason, Share, TheClient};
+use crate::wording::{Principle, Reason, RunningShare, TheClient};
 
 /// The obstacle, and the rule about it if that replaces the answer's own. `None` if neither the lack of a majority nor
 /// a cut is in the way.
@@ -32,7 +32,7 @@ pub(super) fn of_request(number: u64, run: Observers<'_>) -> Option<(Reason, Opt
     match (Holdup::of(number, world), world.search_status(number)) {
         // With too few servers up, no cut is to blame.
         (Some(Holdup::LacksMajority(leader)), _)
-            if !matches!(lack, Some(Reason::NoMajorityRuns(..))) =>
+            if !matches!(lack, Some(Reason::NoMajorityRuns(..) | Reason::NoneUp)) =>
         {
             Some((Reason::HoldsWithoutMajority(leader, number), None))
         }
@@ -48,9 +48,11 @@ pub(super) fn of_request(number: u64, run: Observers<'_>) -> Option<(Reason, Opt
 /// `None` unless stopped servers or cuts leave no majority.
 pub(super) fn of_cluster(world: &World) -> Option<Reason> {
     match NoWinnerCause::of(world)? {
-        NoWinnerCause::TooFewUp { up, .. } => {
-            Some(Reason::NoMajorityRuns(Share(up), up.nodes().len()))
-        }
+        NoWinnerCause::TooFewUp { up, .. } if up.nodes().is_empty() => Some(Reason::NoneUp),
+        NoWinnerCause::TooFewUp { up, removed } => Some(Reason::NoMajorityRuns(
+            RunningShare(up, removed),
+            up.nodes().len(),
+        )),
         NoWinnerCause::OutOfReach(..) => Some(Reason::NoSideHasMajority),
         NoWinnerCause::DisksHang(_)
         | NoWinnerCause::TooSlow(_)

@@ -3,7 +3,9 @@
 use flotilla_raft::{Configuration, NodeId, NodeSet, Term, Time};
 use flotilla_simulator::sim::{OperationRecord, Server, World};
 
-use super::{FateChange, Holdup, MissingResult, WriteFate, current_leader, is_followed};
+use super::{
+    FateChange, Holdup, MissingResult, WriteFate, current_leader, is_followed, last_press,
+};
 use crate::observed::Observers;
 use crate::observed::dry_run::in_reach;
 use crate::observed::majority::{configuration_at, log_end};
@@ -63,6 +65,11 @@ impl BeforeAction {
     /// `true` for the time of the last action, and for any later one.
     pub(crate) fn precedes(&self, time: Time) -> bool {
         self.at.is_none_or(|at| at <= time)
+    }
+
+    /// `true` if the last action has sent this request, or has retried it.
+    pub(crate) fn has_sent(&self, request: u64, run: Observers<'_>) -> bool {
+        last_press(request, run).is_some_and(|press| self.precedes(press.at))
     }
 
     /// `true` if the last action has sent this request, or if the request has ended since.

@@ -24,6 +24,7 @@ pub enum WriteFate {
     Gone,
     /// A leader has taken it.
     Uncommitted,
+    /// No leader has appended it. It may have reached one that has refused it, or that has not read it yet.
     Untaken,
 }
 

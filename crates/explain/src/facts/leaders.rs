@@ -140,6 +140,11 @@ fn too_few_voters(world: &World) -> Option<NoWinnerCause> {
     None
 }
 
+pub(crate) fn running_learners(world: &World) -> NodeSet {
+    let running = NodeSet::from_iter(running_servers(world).map(Server::id));
+    running.intersection(newest_configuration(world).learners())
+}
+
 pub(crate) fn removed_but_running(world: &World) -> NodeSet {
     // A server that has never been added knows no configuration.
     let once_members =

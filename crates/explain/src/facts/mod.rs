@@ -31,14 +31,14 @@ pub use holdup::Holdup;
 pub use leaders::NoWinnerCause;
 pub(crate) use leaders::{
     Leaders, best_team, can_go_on, current_leader, hears_majority_within, is_deaf, is_followed,
-    is_stranded, removed_but_running, running_leader,
+    is_stranded, removed_but_running, running_leader, running_learners,
 };
 pub use misleading_commit::{CommitFact, MisleadingCommit};
 pub use overwrite::first_overwritten;
 pub(crate) use present_fault::{
     PresentFault, confirmers, holders, holds_back, hopeless_wait, is_removed, lack_nothing,
-    missed_voters, overtaken_entry, punctual_voters, reach, running_servers, team, time_for_vote,
-    with_lookalikes, without_faults,
+    missed_voters, punctual_voters, reach, running_servers, team, time_for_vote, with_lookalikes,
+    without_faults,
 };
 pub(crate) use quorum_wait::dividing_faults;
 pub(crate) use recent::{SEARCHED_MAX, recent_indices, recent_operations};

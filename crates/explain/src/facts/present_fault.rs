@@ -2,9 +2,7 @@
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Span};
 use flotilla_simulator::check::{Count, keepers};
-use flotilla_simulator::sim::{
-    Flight, Happening, MessageSummary, Probability, Server, SpanRange, World,
-};
+use flotilla_simulator::sim::{Probability, Server, SpanRange, World};
 
 use crate::observed::dry_run::{in_reach, reaches};
 use crate::observed::majority::configuration_at;
@@ -235,30 +233,4 @@ pub(crate) fn missed_voters(count: Count) -> NodeSet {
     short
         .fold(NodeSet::EMPTY, NodeSet::union)
         .difference(count.nodes())
-}
-
-/// The message with the entry that a follower needs next, if the message of the last event has overtaken it.
-pub(crate) fn overtaken_entry<'w>(follower: &Server, world: &'w World) -> Option<&'w Flight> {
-    let Some(Happening::Delivered(later)) = world.happenings().first() else {
-        return None;
-    };
-
-    let log = follower.log();
-    world.messages().find(|flight| {
-        let head = flight.head();
-        let MessageSummary::AppendEntries {
-            previous: (before, term),
-            entries,
-            ..
-        } = head.says
-        else {
-            return false;
-        };
-
-        (head.from, head.to, head.term) == (later.from, follower.id(), later.term)
-            && head.id < later.id
-            && flight.lost_at().is_none()
-            && log.covers(before, term)
-            && log.last_index().0 < before.0 + entries
-    })
 }

@@ -1,7 +1,8 @@
 //! Finds what came of the last action, and words it.
 
 use flotilla_raft::{Configuration, NodeId, NodeSet, Term, Time};
-use flotilla_simulator::sim::kv::Response;
+use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::sim::kv::{ClientId, Operation, Response};
 use flotilla_simulator::sim::{OperationRecord, Outcome, Probability, Server, World};
 use flotilla_text::i18n::catalogue;
 
@@ -58,6 +59,7 @@ catalogue! {
         CaughtUp(servers: Several): "{servers} has caught up." | "{servers} have caught up." for servers;
         KeepWriting: "Clients keep writing.";
         KeepReading: "Clients keep reading.";
+        SkipOperations: "Clients wait so long that they skip operations.";
     }
 }
 
@@ -66,11 +68,13 @@ catalogue! {
 pub(crate) struct ActionPast<'a> {
     pub before: &'a BeforeAction,
     pub last_cut: Option<Time>,
+    pub last_verb: Option<&'a Verb>,
     pub lasting: &'a LastingNews,
 }
 
 impl ActionResult {
-    /// The first result that holds. Without a leader that can commit, only a request that waits and a read have one.
+    /// The first result that holds. What the last action has asked for comes before what has merely ended since.
+    /// Without a leader that can commit, only a request that waits and a read have one.
     pub(super) fn of(
         situation: &Situation,
         past: ActionPast<'_>,
@@ -89,9 +93,20 @@ impl ActionResult {
         let writes = |results: Vec<_>| (!results.is_empty()).then_some(Self::Writes(results));
         let lost_change = past.lasting.lost_change.as_deref();
         let lost_change = lost_change.filter(|lost| past.before.precedes(lost.at));
-        writes(WriteResult::news(leader, past, run))
+        let lost_change = || lost_change.cloned().map(Self::LostChange);
+        let new_members = || ServerResult::of_members(leader, past.before.configuration, run);
+
+        let asked_for = match past.last_verb {
+            Some(verb) if verb.operation().is_some_and(Operation::is_read) => read(),
+            Some(verb) if verb.membership_change().is_some() => {
+                lost_change().or_else(|| new_members().map(Self::Servers))
+            }
+            Some(_) | None => None,
+        };
+        asked_for
+            .or_else(|| writes(WriteResult::news(leader, past, run)))
             .or_else(read)
-            .or_else(|| lost_change.cloned().map(Self::LostChange))
+            .or_else(lost_change)
             .or_else(|| ServerResult::of(leader, past.before, run).map(Self::Servers))
             .or_else(|| writes(WriteResult::while_stuck(leader, past, run)))
     }
@@ -169,7 +184,7 @@ impl ServerResult {
 
         Self::of_deposal(leader, before, run)
             .or_else(|| Self::of_members(leader, before.configuration, run))
-            .or_else(|| Self::of_load(leader, world))
+            .or_else(|| Self::of_load(leader, run))
             .or_else(|| Self::of_restarts(leader, before.down, world))
     }
 
@@ -210,13 +225,15 @@ impl ServerResult {
         })
     }
 
-    fn of_load(leader: &Server, world: &World) -> Option<Self> {
-        let load = world.load()?;
-        if are_clients_stalled(leader, world) {
+    fn of_load(leader: &Server, run: Observers<'_>) -> Option<Self> {
+        let load = run.world.load()?;
+        if are_clients_stalled(leader, run.world) {
             return None;
         }
 
-        Some(if load.writes == Probability::NEVER {
+        Some(if are_clients_skipping(run) {
+            Self::SkipOperations
+        } else if load.writes == Probability::NEVER {
             Self::KeepReading
         } else {
             Self::KeepWriting
@@ -245,6 +262,7 @@ impl ServerResult {
             | Self::NewVoters(_, changed) => WhyQuestion::NewMembers(leader, changed),
             Self::SilentLearners(servers) => WhyQuestion::SilentLearners(servers, leader),
             Self::CaughtUp(servers) => WhyQuestion::CaughtUp(servers, leader),
+            Self::SkipOperations => WhyQuestion::SkippedOperations,
             Self::KeepWriting | Self::KeepReading => return None,
         })
     }
@@ -264,4 +282,15 @@ fn are_clients_stalled(leader: &Server, world: &World) -> bool {
         has_waited_long = is_long_ago(record.asked);
     }
     has_waited_long
+}
+
+/// `true` until the clients of a load have worked off the operations that were waiting at its last skip.
+fn are_clients_skipping(run: Observers<'_>) -> bool {
+    let world = run.world;
+    let clients = (0..).map_while(|number| world.client(ClientId(number)));
+    let mut awaited = clients.filter_map(|client| world.operation(client.current()?));
+    awaited.any(|record| {
+        Some(record.asked) <= run.chronicle.last_skip
+            && world.request_state(record.number).is_none()
+    })
 }

@@ -18,7 +18,9 @@ use crate::facts::{
 use crate::observed::majority::configuration_of_commit;
 use crate::observed::{Observers, OperationEntry, Witness};
 pub(super) use crate::wording::shortened;
-use crate::wording::{EntryName, InWords, Line, ServerGroup, TheClient, short_form};
+use crate::wording::{
+    EntryName, InWords, Line, ServerGroup, Share, TheClient, WriteName, short_form,
+};
 
 /// The search for a client's command reads at most this many log entries.
 const ENTRIES_MAX: u64 = 64;
@@ -107,7 +109,7 @@ fn lost(head: &MessageHead, world: &World, witness: &Witness) -> Option<(Line, T
     } else if reach.of().is_joint() {
         Line::StaysOpenJoint(name, translated(reach.needs()), ServerGroup(reach.nodes()))
     } else {
-        Line::StaysOpen(name, reach.nodes().len(), reach.of().voters().len())
+        Line::StaysOpen(name, Share(reach))
     };
     Some((line, entry.term))
 }
@@ -487,10 +489,10 @@ pub(crate) fn lacked_write(
 }
 
 /// The client's command in a server's entry, as in `x=1`.
-pub(crate) fn write_at(server: &Server, index: LogIndex) -> Option<String> {
+pub(crate) fn write_at(server: &Server, index: LogIndex) -> Option<WriteName> {
     let entry = server
         .log()
         .get(index)
         .filter(|entry| !is_starting_entry(index, entry))?;
-    Some(short_form(&command(entry)?.operation))
+    Some(WriteName::of(&command(entry)?.operation))
 }

@@ -5,9 +5,9 @@ use flotilla_simulator::sim::{EventId, Happening, LossCause, World};
 use flotilla_text::i18n::catalogue;
 
 use super::{FateQuestion, NamedWrite, Sentence};
-use crate::facts::{FateChange, Holdup};
+use crate::facts::{FateChange, Holdup, overtaking_write};
 use crate::observed::Observers;
-use crate::wording::{Damage, Line, Several, TheClient};
+use crate::wording::{Damage, Line, Several, TheClient, WriteName};
 
 catalogue! {
     pub enum WhyQuestion {
@@ -43,7 +43,7 @@ catalogue! {
         Unserved(server: NodeId, _operation: u64): "Why did {server} not serve the request?";
         Retry(_operation: u64): "Why did the retry end like this?";
         /// `write` and `later` are keys with their values, such as "x=1".
-        LateWrite(write: String, later: String, _operation: u64): "Why did {write} take effect after {later}?";
+        LateWrite(write: WriteName, later: WriteName, _operation: u64): "Why did {write} take effect after {later}?";
         Search(client: TheClient, _operation: u64): "Why did {client} have to search?";
         NoReply(client: TheClient, _operation: u64): "Why did {client} get no reply?";
         Members(_leader: NodeId): "Why did the members change in this way?";
@@ -61,9 +61,9 @@ catalogue! {
 
         /// A whole question. This one and those below are about a cluster at rest.
         Fate(sentence: FateQuestion): "{sentence}";
-        NeedlessRetry(write: String, _operation: u64): "Why did the retry of {write} change nothing?";
+        NeedlessRetry(write: WriteName, _operation: u64): "Why did the retry of {write} change nothing?";
         WaitingRead(_operation: u64, _holdup: Holdup): "Why does the read wait?";
-        WaitingWrite(write: String, _operation: u64, _holdup: Holdup): "Why does {write} wait?";
+        WaitingWrite(write: WriteName, _operation: u64, _holdup: Holdup): "Why does {write} wait?";
         OutOfReach(client: TheClient, leader: NodeId, _operation: u64): "Why can {client} not reach {leader}?";
         FailedRead(_operation: u64): "Why did the read get no value?";
         CaughtUp(servers: Several, _leader: NodeId): "Why has {servers} caught up?" | "Why have {servers} caught up?" for servers;
@@ -74,6 +74,7 @@ catalogue! {
         AwaitsWrite(leader: NodeId): "Why does {leader} need an entry of its own term?";
         CannotCommit(leader: NodeId): "Why can {leader} not commit?";
         NobodyCanWin: "Why can nobody win?";
+        SkippedOperations: "Why do clients skip operations?";
     }
 }
 
@@ -242,8 +243,10 @@ impl WhyQuestion {
             ResultLost(.., request) | CutLoses(.., request) => {
                 Self::NoReply(TheClient::of(request, world), request)
             }
-            SavedLate(ref later, ref write, request) => {
-                Self::LateWrite(write.clone(), later.clone(), request)
+            SavedLate(.., request) => {
+                let write = world.operation(request)?;
+                let later = WriteName::of(&overtaking_write(write, run)?.operation);
+                Self::LateWrite(WriteName::of(&write.operation), later, request)
             }
             AlreadySaved(.., request) => Self::Retry(request),
             Gone(.., request) | Doomed(_, request) => {

@@ -4,8 +4,7 @@ use flotilla_raft::{LogIndex, NodeId, Rule};
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, Server, World};
 
 use super::{Sentence, deeds, write_at};
-use crate::facts::overtaken_entry;
-use crate::observed::Observers;
+use crate::observed::{Observers, overtaken_entry};
 use crate::wording::Line;
 
 /// The repairs whose first rejections were told.
@@ -115,8 +114,8 @@ fn rejected_write(follower: &Server, world: &World) -> Option<Sentence> {
     Some(
         Line::RejectsWrite(
             follower.id().into(),
-            write_at(leader, index.next())?,
-            write_at(leader, index)?,
+            write_at(leader, index.next())?.to_string(),
+            write_at(leader, index)?.to_string(),
         )
         .into(),
     )

@@ -12,14 +12,14 @@ use flotilla_simulator::sim::{
 use flotilla_text::i18n::{Lang, Translated, list, say};
 
 use super::entries::{is_just_removed, shortened};
-use super::{Sentence, lab_clients, short_form, translated};
+use super::{Sentence, lab_clients, short_form};
 use crate::facts::{
     EntryStanding, MissingResult, holders, holds_back, is_deaf, overlapping_write,
     recent_operations, team, with_lookalikes,
 };
 use crate::observed::dry_run::in_reach;
 use crate::observed::{Observers, OperationEntry, Witness};
-use crate::wording::{InWords, Line, Several, TheClient, on_one_line};
+use crate::wording::{InWords, Line, Several, Share, TheClient, on_one_line};
 
 /// A sentence names so many writes at most.
 pub(super) const NAMED_MAX: usize = 3;
@@ -212,7 +212,7 @@ pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<Sentence> {
             return None;
         }
         let key = shortened(&on_one_line(newest.key()));
-        return Some(Line::CannotRead(id, key, translated(reach)).into());
+        return Some(Line::CannotRead(id, key, Share(reach)).into());
     }
 
     stuck.retain(|record| !record.operation.is_read());
@@ -226,7 +226,7 @@ pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<Sentence> {
         } else if reach.is_quorum() {
             Line::CannotStore(id, writes(&stuck)).into()
         } else {
-            Line::CannotCommit(id, writes(&stuck), translated(reach)).into()
+            Line::CannotCommit(id, writes(&stuck), Share(reach)).into()
         },
     )
 }

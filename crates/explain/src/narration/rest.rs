@@ -213,7 +213,7 @@ impl RestingHeadline {
     /// The commands that it names, in their order, each with the state and the term of its entry.
     pub fn entries(&self) -> impl Iterator<Item = (&str, EntryFate, Term)> {
         let named = self.named_writes();
-        named.map(|(write, fate)| (write.name.as_str(), fate, write.term))
+        named.map(|(write, fate)| (&*write.name, fate, write.term))
     }
 
     fn named_writes(&self) -> impl Iterator<Item = (&NamedWrite, EntryFate)> {

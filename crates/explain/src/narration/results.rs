@@ -8,10 +8,10 @@ use flotilla_simulator::sim::{OperationRecord, Server, World};
 use flotilla_text::i18n::{Lang, Placeholder, catalogue, list_with_and, paragraph, say};
 
 use super::requests::{NAMED_MAX, count_of_writes};
-use super::{ActionPast, WhyQuestion, short_form};
+use super::{ActionPast, WhyQuestion};
 use crate::facts::{FateChange, WriteFate, has_fates, is_recognised_retry, overtaking_write};
 use crate::observed::Observers;
-use crate::wording::{EntryFate, TheClient, quoted};
+use crate::wording::{EntryFate, TheClient, WriteName, quoted};
 
 catalogue! {
     enum FateLine {
@@ -19,20 +19,19 @@ catalogue! {
         NoneLost: "No saved write was lost.";
         /// `writes` is a list such as "x=1 and x=2", or a count such as "5 writes", here and below.
         Saved(writes: String, count: usize): "{writes} is saved." | "{writes} are saved." for count;
-        DeletionSaved(key: String): "The deletion of {key} is saved.";
         Committed(writes: String, client: TheClient, count: usize):
             "{writes} is committed, but {client} does not know." | "{writes} are committed, but {client} does not know." for count;
         Stuck(writes: String, count: usize): "{writes} is stuck at the old leader." | "{writes} are stuck at the old leader." for count;
         Gone(writes: String, count: usize): "{writes} is gone: it was never committed." | "{writes} are gone: they were never committed." for count;
         Uncommitted(writes: String, count: usize): "{writes} is not committed yet." | "{writes} are not committed yet." for count;
-        Untaken(writes: String, count: usize): "{writes} has reached no leader." | "{writes} have reached no leader." for count;
+        Untaken(writes: String): "No leader has accepted {writes}.";
 
         /// `write` and `later` are keys with their values, such as "x=1".
-        SavedLate(write: String, later: String): "{write} is saved, after {later}.";
-        TookEffectLate(write: String, later: String): "{write} took effect after {later}.";
+        SavedLate(write: WriteName, later: WriteName): "{write} is saved, after {later}.";
+        TookEffectLate(write: WriteName, later: WriteName): "{write} took effect after {later}.";
         IsNow(key: String, value: String): "So {key} is now {value}.";
         IsNowEmpty(key: String): "So {key} now has no value.";
-        Recognised(write: String): "The retry of {write} changed nothing.";
+        Recognised(write: WriteName): "The retry of {write} changed nothing.";
         IsStill(key: String, value: String): "{key} is still {value}.";
         IsStillEmpty(key: String): "{key} still has no value.";
     }
@@ -56,7 +55,7 @@ pub struct WriteResult {
 pub struct RetryEffect {
     pub request: u64,
     /// The later write after which it took effect. `None` if a server has recognised the retry.
-    pub after: Option<String>,
+    pub after: Option<WriteName>,
     pub key: String,
     /// The present value in the leader's store.
     pub value: Option<String>,
@@ -65,10 +64,7 @@ pub struct RetryEffect {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct NamedWrite {
     pub request: u64,
-    /// A key and its value, such as `x=1`.
-    pub name: String,
-    /// The key of a write that deletes it.
-    pub deleted: Option<String>,
+    pub name: WriteName,
     pub client: TheClient,
     /// The term of its entry, or 0 without one.
     pub term: Term,
@@ -99,7 +95,7 @@ impl WriteResult {
         if !news.iter().all(has(WriteFate::Survived)) {
             news.retain(|(_, change)| change.fate != WriteFate::Survived);
         }
-        Self::beside_stuck_writes(news, leader, run)
+        Self::beside_stuck_writes(news, leader, past, run)
     }
 
     /// The writes on both sides of a partition. Empty unless one is stuck.
@@ -116,17 +112,19 @@ impl WriteResult {
         // A write that got its fate before the partition belongs to neither side.
         let is_cut = run.world.sides().len() > 1;
         others.retain(|(_, change)| is_cut && Some(change.at) > past.last_cut);
-        Self::beside_stuck_writes(others, leader, run)
+        Self::beside_stuck_writes(others, leader, past, run)
     }
 
-    /// Groups all stuck writes, and then the `others` by their latest fates.
+    /// Groups the writes of the last action, then all stuck writes, and then the `others` by their latest fates.
     fn beside_stuck_writes<'a>(
         mut others: Vec<Change<'a>>,
         leader: &Server,
+        past: ActionPast<'_>,
         run: Observers<'a>,
     ) -> Vec<Self> {
         others.retain(|(_, change)| change.fate != WriteFate::Stuck);
         others.extend(changes(run).into_iter().filter(has(WriteFate::Stuck)));
+        others.sort_by_key(|(write, _)| past.before.has_sent(write.number, run));
 
         let mut results = Vec::new();
         while let Some(&(latest, FateChange { fate, .. })) = others.last()
@@ -225,19 +223,12 @@ impl WriteResult {
         let line = match self.fate {
             WriteFate::Survived if count > 1 => FateLine::NoneLost,
             WriteFate::Survived => FateLine::Survived(writes),
-            WriteFate::Saved => match &self.writes[..] {
-                [
-                    NamedWrite {
-                        deleted: Some(key), ..
-                    },
-                ] => FateLine::DeletionSaved(key.clone()),
-                _ => FateLine::Saved(writes, count),
-            },
+            WriteFate::Saved => FateLine::Saved(writes, count),
             WriteFate::Committed => FateLine::Committed(writes, client, count),
             WriteFate::Stuck => FateLine::Stuck(writes, count),
             WriteFate::Gone => FateLine::Gone(writes, count),
             WriteFate::Uncommitted => FateLine::Uncommitted(writes, count),
-            WriteFate::Untaken => FateLine::Untaken(writes, count),
+            WriteFate::Untaken => FateLine::Untaken(writes),
         };
         paragraph([line.say(lang)].into_iter().chain(effect), lang)
     }
@@ -256,7 +247,7 @@ pub(super) const fn within_limit(writes: &[NamedWrite]) -> &[NamedWrite] {
 pub(super) fn names_or_count(writes: &[NamedWrite], lang: Lang) -> String {
     match within_limit(writes) {
         [] => count_of_writes(writes.len(), lang),
-        named => list_with_and(named.iter().map(|write| &write.name), lang),
+        named => list_with_and(named.iter().map(|write| write.name.say(lang)), lang),
     }
 }
 
@@ -289,7 +280,7 @@ impl RetryEffect {
             None
         } else {
             let later = overtaking_write(write, run).filter(|_| present == written)?;
-            Some(short_form(&later.operation))
+            Some(WriteName::of(&later.operation))
         };
 
         Some(Self {
@@ -301,7 +292,7 @@ impl RetryEffect {
     }
 
     /// Unless the write `is_alone`, an earlier sentence has said that it is saved.
-    fn say(&self, write: String, is_alone: bool, lang: Lang) -> String {
+    fn say(&self, write: WriteName, is_alone: bool, lang: Lang) -> String {
         let Self {
             after, key, value, ..
         } = self.clone();
@@ -339,9 +330,7 @@ impl NamedWrite {
     pub(super) fn in_term(write: &OperationRecord, term: Term, world: &World) -> Self {
         Self {
             request: write.number,
-            name: short_form(&write.operation),
-            deleted: matches!(write.operation, Operation::Delete { .. })
-                .then(|| quoted(write.operation.key())),
+            name: WriteName::of(&write.operation),
             client: TheClient::of(write.number, world),
             term,
         }
@@ -350,7 +339,7 @@ impl NamedWrite {
 
 impl Placeholder for FateQuestion {
     fn in_lang(&self, lang: Lang) -> impl Display {
-        let write = &self.write.name;
+        let write = self.write.name.say(lang);
         let client = self.write.client;
         match self.fate {
             WriteFate::Survived => say!(lang, "Why has {write} survived?", write),
@@ -364,7 +353,7 @@ impl Placeholder for FateQuestion {
             WriteFate::Stuck => say!(lang, "Why is {write} stuck?", write),
             WriteFate::Gone => say!(lang, "Why is {write} gone?", write),
             WriteFate::Uncommitted => say!(lang, "Why is {write} not committed yet?", write),
-            WriteFate::Untaken => say!(lang, "Why has {write} reached no leader?", write),
+            WriteFate::Untaken => say!(lang, "Why has no leader accepted {write}?", write),
         }
     }
 }

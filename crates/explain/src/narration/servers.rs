@@ -14,7 +14,7 @@ use crate::facts::{
 };
 use crate::observed::majority::{log_end, newest_configuration};
 use crate::observed::{Observers, Witness, rules_of};
-use crate::wording::{Line, ServerGroup, Several};
+use crate::wording::{Line, ServerGroup, Several, Share};
 
 pub(super) fn of_rule(
     node: NodeId,
@@ -122,7 +122,7 @@ fn starts_election(server: &Server, term: Term, world: &World, witness: &Witness
             if team.of().is_joint() {
                 Line::CampaignsInVainJoint(id, translated(team)).into()
             } else {
-                Line::CampaignsInVain(id, team.nodes().len(), team.of().voters().len()).into()
+                Line::CampaignsInVain(id, Share(team)).into()
             }
         }
         Some(MissingVotesCause::Log(ahead)) => {

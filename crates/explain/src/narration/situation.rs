@@ -5,14 +5,15 @@ use flotilla_simulator::check::Count;
 use flotilla_simulator::sim::{ClientLetter, Probability, RequestState, Server, World};
 use flotilla_text::i18n::{Lang, catalogue, say};
 
-use super::{Narration, WhyQuestion, short_form};
+use super::{Narration, WhyQuestion};
 use crate::facts::{
     Holdup, MissingResult, NoWinnerCause, PresentFault, can_go_on, current_leader, is_followed,
     is_stranded, running_servers, team,
 };
 use crate::observed::majority::log_end;
 use crate::wording::{
-    Capital, ElectionLoopCause, InWords, LinkDirection, Several, Share, TheClient,
+    Capital, ElectionLoopCause, InWords, LinkDirection, RunningShare, Several, Share, TheClient,
+    WriteName,
 };
 
 catalogue! {
@@ -27,8 +28,8 @@ catalogue! {
         OldLeaders(leader: NodeId, others: Several):
             "{leader} leads. The old leader {others} cannot commit." | "{leader} leads. The old leaders {others} cannot commit." for others;
         /// `client` is "Client A" or "The client". `write` is a key and its value, such as "x=1".
-        Unanswered(leader: NodeId, client: Capital, write: String, _request: u64): "{leader} leads. {client} got no reply to {write}.";
-        OutcomeUnknown(leader: NodeId, client: Capital, write: String, _request: u64): "{leader} leads. {client} does not know the outcome of {write}.";
+        Unanswered(leader: NodeId, client: Capital, write: WriteName, _request: u64): "{leader} leads. {client} got no reply to {write}.";
+        OutcomeUnknown(leader: NodeId, client: Capital, write: WriteName, _request: u64): "{leader} leads. {client} does not know the outcome of {write}.";
         /// `count` is at least 2.
         NoResults(leader: NodeId, count: usize, _oldest: u64): "{leader} leads. {count} writes have no result.";
         Unreached(leader: NodeId, client: ClientLetter, _request: u64): "{leader} leads, but client {client} cannot reach it.";
@@ -51,7 +52,7 @@ catalogue! {
         Stranded(leader: NodeId, share: Share): "{leader} cannot commit: it can count on only {share}.";
         AllDown: "All servers are down, so nobody can win.";
         NoVoterRuns: "No voter is running, so nobody can win.";
-        TooFewRun(share: Share, count: usize):
+        TooFewRun(share: RunningShare, count: usize):
             "Only {share} is running, so nobody can win." | "Only {share} are running, so nobody can win." for count;
         DisksHang: "Too few disks can store a vote, so nobody can win.";
         OutOfReach: "No candidate reaches enough voters, so nobody can win.";
@@ -264,7 +265,7 @@ impl Situation {
         Some(situation(
             leader,
             client,
-            short_form(&oldest.operation),
+            WriteName::of(&oldest.operation),
             oldest.number,
         ))
     }
@@ -360,7 +361,9 @@ impl Situation {
 
         match no_winner {
             NoWinnerCause::TooFewUp { up, .. } if up.nodes().is_empty() => Self::NoVoterRuns,
-            NoWinnerCause::TooFewUp { up, .. } => Self::TooFewRun(Share(up), up.nodes().len()),
+            NoWinnerCause::TooFewUp { up, removed } => {
+                Self::TooFewRun(RunningShare(up, removed), up.nodes().len())
+            }
             NoWinnerCause::DisksHang(_) => Self::DisksHang,
             NoWinnerCause::OutOfReach(..) => Self::OutOfReach,
             NoWinnerCause::TooSlow(_) => Self::TooSlow,

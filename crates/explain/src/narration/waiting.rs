@@ -8,10 +8,9 @@ use super::results::{names_or_count, within_limit};
 use super::{NamedWrite, Situation, WhyQuestion};
 use crate::facts::{
     BeforeAction, EntryStanding, FateChange, Holdup, MissingResult, WriteFate, has_fates,
-    last_press,
 };
 use crate::observed::Observers;
-use crate::wording::{EntryFate, TheClient};
+use crate::wording::{EntryFate, TheClient, WriteName};
 
 catalogue! {
     /// A headline for a cluster at rest. Keep it short.
@@ -35,11 +34,11 @@ catalogue! {
             "{writes} waits: {client} reaches no leader." | "{writes} wait: {client} reaches no leader." for count;
 
         /// `write` is a key and its value, such as "x=1", here and below. The next sentence gives the reason.
-        Retry(write: String): "The retry of {write} waits.";
-        RetryAwaitsMajority(write: String, leader: NodeId): "The retry of {write} waits: too few servers reply to {leader}.";
-        RetryAwaitsOwnEntry(write: String, leader: NodeId): "The retry of {write} waits: {leader} must first commit an entry of its own term.";
-        RetryAwaitsServer(write: String, server: NodeId): "The retry of {write} waits: {server} is paused.";
-        RetryAwaitsLeader(write: String, client: TheClient): "The retry of {write} waits: {client} reaches no leader.";
+        Retry(write: WriteName): "The retry of {write} waits.";
+        RetryAwaitsMajority(write: WriteName, leader: NodeId): "The retry of {write} waits: too few servers reply to {leader}.";
+        RetryAwaitsOwnEntry(write: WriteName, leader: NodeId): "The retry of {write} waits: {leader} must first commit an entry of its own term.";
+        RetryAwaitsServer(write: WriteName, server: NodeId): "The retry of {write} waits: {server} is paused.";
+        RetryAwaitsLeader(write: WriteName, client: TheClient): "The retry of {write} waits: {client} reaches no leader.";
     }
 }
 
@@ -76,9 +75,7 @@ impl WaitingRequest {
             let numbers = world.open_requests();
             numbers.filter_map(|number| world.operation(number))
         };
-        let is_sent_last = |record: &&OperationRecord| {
-            last_press(record.number, run).is_some_and(|press| before.precedes(press.at))
-        };
+        let is_sent_last = |record: &&OperationRecord| before.has_sent(record.number, run);
 
         let mut newest_first = open().rev().filter(is_sent_last);
         let mut waiting = newest_first.find_map(|record| Self::of_one(record, situation, run))?;
@@ -196,7 +193,7 @@ impl WaitingRequest {
         }
     }
 
-    const fn line_of_retry(&self, write: String) -> WaitLine {
+    const fn line_of_retry(&self, write: WriteName) -> WaitLine {
         match self.holdup {
             None => WaitLine::Retry(write),
             Some(Holdup::LacksMajority(leader)) => WaitLine::RetryAwaitsMajority(write, leader),

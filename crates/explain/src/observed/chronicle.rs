@@ -15,6 +15,7 @@ use super::copies::MessageCopies;
 use super::exchanges::Exchanges;
 use super::fault_history::CutBy;
 use super::majority::log_end;
+use super::rejections::Rejections;
 use super::{FaultHistory, FaultKind, Leadership, Occasion, TimeoutChoice};
 use crate::wording::{CauseNote, InWords, Several, timer_left};
 
@@ -68,6 +69,11 @@ pub(crate) struct Chronicle {
     pub(crate) leadership: Leadership,
     pub(crate) exchanges: Exchanges,
     pub(crate) copies: MessageCopies,
+    pub(crate) rejections: Rejections,
+    /// The last time at which a load skipped an operation.
+    pub(crate) last_skip: Option<Time>,
+    /// Number of operations that loads had skipped by then.
+    skipped: u64,
     /// The newest comes first.
     pub(crate) asked: Arc<VecDeque<Asked>>,
     /// `true` if the last event has delivered a message that a step had delayed.
@@ -117,6 +123,11 @@ impl Chronicle {
     pub(crate) fn observe(&mut self, world: &World, action: Option<Initiator>) {
         if world.coverage().is_some() {
             return;
+        }
+
+        if self.skipped < world.skipped_operations() {
+            self.skipped = world.skipped_operations();
+            self.last_skip = Some(world.now());
         }
 
         self.is_delayed_arrival = false;
@@ -362,6 +373,11 @@ impl Chronicle {
             Rule::LeaderCommit { old, new } => {
                 if let Some(leader) = world.server(id) {
                     self.backlogs.committed(leader, old, new, world);
+                }
+            }
+            Rule::LogMismatch { prev_log_index, .. } => {
+                if let Some(follower) = world.server(id) {
+                    self.rejections.note(follower, prev_log_index, world);
                 }
             }
             Rule::MatchAdvanced { of, match_index } => {

@@ -17,6 +17,7 @@ mod leadership;
 pub(crate) mod majority;
 mod observers;
 mod occasion;
+mod rejections;
 mod witness;
 mod wrong_rules;
 
@@ -35,6 +36,7 @@ pub(crate) use leadership::{
 };
 pub(crate) use observers::Observers;
 pub use occasion::Occasion;
+pub(crate) use rejections::overtaken_entry;
 pub use witness::{
     AbortedChange, Campaign, Commit, FailedElections, Loss, OperationEntry, OperationHistory,
     Outdated, Removal, RemovedBy, RoleChange, Witness, WonElection,

@@ -4,7 +4,7 @@ use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{ClientLetter, Happening, OperationStep, World};
 use flotilla_text::i18n::{Lang, say};
 
-use super::{EventLine, TheClient, on_one_line, short_form};
+use super::{EventLine, TheClient, WriteName, on_one_line};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientDeed {
@@ -58,7 +58,7 @@ impl ClientDeed {
                 say!(lang, "{what} as client {client}", what, client)
             }
             Self::Retries(client, write) => {
-                let write = short_form(write);
+                let write = WriteName::of(write);
                 say!(lang, "retry {write} as client {client}", write, client)
             }
             Self::LosesReply(client) => {
@@ -74,7 +74,7 @@ impl ClientDeed {
                 say!(
                     lang,
                     "You wrote {write} as client {client}.",
-                    write = short_form(write),
+                    write = WriteName::of(write),
                     client
                 )
             }
@@ -106,7 +106,7 @@ impl ClientDeed {
                 say!(
                     lang,
                     "You retried {write} as client {client}.",
-                    write = short_form(write),
+                    write = WriteName::of(write),
                     client
                 )
             }
@@ -115,7 +115,7 @@ impl ClientDeed {
                     lang,
                     "Client {client} retries {write}.",
                     client,
-                    write = short_form(write)
+                    write = WriteName::of(write)
                 )
             }
             (Self::LosesReply(client), true) => {

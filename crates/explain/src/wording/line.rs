@@ -24,8 +24,8 @@ catalogue! {
             "{server} times out too. Now {server} and {other} are both candidates.";
         CampaignTogether(count: usize, term: Term):
             "{count} servers are candidates in term {term}. Each has voted for itself.";
-        CampaignsInVain(server: NodeId, reach: usize, voters: usize):
-            "{server} asks for votes, but it can count on only {reach} of {voters} servers.";
+        CampaignsInVain(server: NodeId, reach: Share):
+            "{server} asks for votes, but it can count on only {reach}.";
         CampaignsInVainJoint(server: NodeId, reach: Translated):
             "{server} asks for votes, but it can count on only {reach}. It needs a majority of both the old and the new configuration.";
         CampaignInTurn(servers: Translated): "{servers} ask for votes in turn, but none can reach a majority.";
@@ -191,8 +191,8 @@ catalogue! {
 
         // Commits.
         /// `entry` names a log entry: "x=1", or "x=1 (index 3, term 2)".
-        StaysOpen(entry: EntryName, reach: usize, voters: usize):
-            "Only {reach} of {voters} servers can receive {entry}. That is not a majority, so it stays uncommitted for now.";
+        StaysOpen(entry: EntryName, reach: Share):
+            "Only {reach} can receive {entry}. That is not a majority, so it stays uncommitted for now.";
         StaysOpenJoint(entry: EntryName, needs: Translated, reach: ServerGroup):
             "{entry} stays uncommitted for now: it must be stored on {needs}, but can reach only {reach}.";
         CommittedUnnoticed(entry: EntryName):
@@ -212,7 +212,7 @@ catalogue! {
         Lost(entry: EntryName, from: NodeId, to: NodeId):
             "{entry} from {from} cannot reach {to}: that link is cut.";
         /// `writes` is a list such as "x=1, x=2", and `reach` a number such as "2 of 5".
-        CannotCommit(server: NodeId, writes: Translated, reach: Translated): "{server} cannot commit {writes}: it reaches only {reach} servers.";
+        CannotCommit(server: NodeId, writes: Translated, reach: Share): "{server} cannot commit {writes}: it reaches only {reach}.";
         CannotStore(server: NodeId, writes: Translated): "{server} cannot commit {writes}: too few servers can write to their disks.";
         Learn(servers: ServerGroup, count: usize, index: LogIndex): "{servers} learns from the leader that entry {index} is committed, and applies it." | "{servers} learn from the leader that entry {index} is committed, and apply it." for count;
         Commits(leader: ServerGroup, index: LogIndex): "{leader} has enough replies, and commits the entries up to index {index}.";
@@ -345,7 +345,7 @@ catalogue! {
             "Client {client} reads {key} from {server}: there is no value.";
         OutcomeUnknown(client: String, what: Translated):
             "Client {client} got no result: “{what}” may or may not have happened.";
-        CannotRead(server: NodeId, key: String, reach: Translated): "{server} cannot read {key}: it must confirm that it is still the leader, but reaches only {reach} servers.";
+        CannotRead(server: NodeId, key: String, reach: Share): "{server} cannot read {key}: it must confirm that it is still the leader, but reaches only {reach}.";
         GetsValue(key: String, value: String, server: NodeId): "The client reads {key} from {server}: {value}.";
         GetsNoValue(key: String, server: NodeId): "The client reads {key} from {server}: there is no value.";
         SavedOnce(what: String): "{what} is saved. It was sent more than once, but took effect only once.";

@@ -25,6 +25,7 @@ mod rules;
 mod steps;
 mod traits;
 mod typeset;
+mod write_name;
 
 pub use causes::CauseNote;
 pub use change_titles::{RuleTitles, change_title};
@@ -46,8 +47,8 @@ pub use numbers::ServerGroup;
 pub(crate) use operations::{client_name, quoted, shortened};
 pub use operations::{leg_words, on_one_line, short_form};
 pub use placeholders::{
-    Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share,
-    TheClient, Voters,
+    Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, RunningShare, Several,
+    Share, TheClient, Voters,
 };
 pub use pre_vote::{PreVoteGround, PreVoteOutcome};
 pub use principle::Principle;
@@ -57,6 +58,7 @@ pub use steps::text_with_values;
 pub(crate) use steps::{as_step, as_your_action, is_setting, tells_its_effect};
 pub use traits::{Rounded, Say};
 pub use typeset::typeset;
+pub use write_name::WriteName;
 
 /// `3 of 5`; joint: `2 of S1–S3 and 1 of S3–S5`.
 impl Say for Count {
@@ -134,8 +136,8 @@ impl Say for Configuration {
     }
 }
 
-/// `3 of 5 servers`; joint: `2 of 3 old and 1 of 3 new voters`.
-fn share(count: Count, lang: Lang) -> String {
+/// `3 of 5 servers`, or `3 of 5 voters` unless all servers vote; joint: `2 of 3 old and 1 of 3 new voters`.
+fn share(count: Count, are_all_voters: bool, lang: Lang) -> String {
     let old = count.of().outgoing();
     let new = count.of().voters();
     let among = |voters| count.nodes().intersection(voters).len();
@@ -148,6 +150,16 @@ fn share(count: Count, lang: Lang) -> String {
             all_old = old.len(),
             new = among(new),
             all_new = new.len()
+        );
+    }
+
+    if !are_all_voters {
+        return say!(
+            lang,
+            /// A count within a sentence, after "from" or "on", in a cluster that also has servers without a vote.
+            "{number} of {count} voter" | "{number} of {count} voters" for count,
+            number = among(new),
+            count = new.len()
         );
     }
 

@@ -129,7 +129,22 @@ pub struct Share(pub Count);
 
 impl Placeholder for Share {
     fn in_lang(&self, lang: Lang) -> impl Display {
-        share(self.0, lang)
+        share(self.0, self.0.of().learners().is_empty(), lang)
+    }
+}
+
+/// The [`Share`] of the voters that run, and the servers that run without a vote.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct RunningShare(pub Count, pub NodeSet);
+
+impl Placeholder for RunningShare {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        let Self(voters, others) = *self;
+        share(
+            voters,
+            others.union(voters.of().learners()).is_empty(),
+            lang,
+        )
     }
 }
 

@@ -13,8 +13,8 @@ use flotilla_simulator::sim::{
 use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};
 
 use super::{
-    Addressee, Awaited, Capital, InWords, Lapse, Needed, OnLinks, Several, Share, Source,
-    TheClient, Voters,
+    Addressee, Awaited, Capital, InWords, Lapse, Needed, OnLinks, RunningShare, Several, Share,
+    Source, TheClient, Voters, WriteName,
 };
 use crate::period::Period;
 
@@ -110,15 +110,15 @@ catalogue! {
         CommitAccount(duration: InWords<Span>, follower: NodeId, there: SpanRange, sync: SpanRange, back: SpanRange):
             "The commit took {duration}: {there} to {follower}, {sync} on its disk, and {back} back.";
         /// `write` is a key and its value, such as "x=1", here and below.
-        NeededOwnEntry(write: String, index: LogIndex, leader: NodeId, own: LogIndex):
+        NeededOwnEntry(write: WriteName, index: LogIndex, leader: NodeId, own: LogIndex):
             "{write} is entry {index}, from an earlier term. So {leader} could advance its commitIndex over it only together with entry {own}, from its own term.";
         AppendedTooLate(server: NodeId, index: LogIndex, successor: NodeId, term: Term):
             "When {server} appended entry {index}, {successor} had already won term {term}.";
         /// `write` is a key and its value, such as "x=1", here and below.
-        CommittedWrite(leader: NodeId, write: String, index: LogIndex, term: Term): "{leader} appended {write} as entry {index} in term {term}, and committed it in that term.";
-        CommittedUnnoticed(write: String, index: LogIndex, term: Term):
+        CommittedWrite(leader: NodeId, write: WriteName, index: LogIndex, term: Term): "{leader} appended {write} as entry {index} in term {term}, and committed it in that term.";
+        CommittedUnnoticed(write: WriteName, index: LogIndex, term: Term):
             "{write} is entry {index}. A majority stored it in its own term {term}, so it was committed, although no server knew that yet.";
-        CommittedIndirectly(write: String, index: LogIndex, term: Term):
+        CommittedIndirectly(write: WriteName, index: LogIndex, term: Term):
             "{write} is entry {index}, from term {term}. It reached no majority in that term, and was committed only together with a later entry.";
         LearnedByOwnEntry(leader: NodeId, own: LogIndex, term: Term, _index: LogIndex):
             "{leader} may not count the copies of an entry from an earlier term. It committed entry {own} from its own term {term}, and so knew that all entries before it are committed.";
@@ -126,22 +126,22 @@ catalogue! {
         HadOnDisk(servers: Several, _index: LogIndex, _term: Term):
             "{servers} had it on disk, and was the only voter." | "{servers} had it on disk, and they were a majority." for servers;
         Confirmed(server: NodeId, client: TheClient, time: InWords<Time>, _operation: u64): "The reply of {server} reached {client} at {time}.";
-        OnlyHolderWins(write: String, leader: NodeId, _index: LogIndex):
+        OnlyHolderWins(write: WriteName, leader: NodeId, _index: LogIndex):
             "A server refuses a candidate whose log is behind its own, so only a server with {write} could win. The new leader {leader} has applied it.";
-        LeftUncommitted(leader: NodeId, write: String, index: LogIndex, _term: Term): "{leader} appended {write} as entry {index}, but could not commit it.";
+        LeftUncommitted(leader: NodeId, write: WriteName, index: LogIndex, _term: Term): "{leader} appended {write} as entry {index}, but could not commit it.";
         OthersAreCommitted(_index: LogIndex, _term: Term): "The entries of a later leader are committed instead.";
-        NeverApplied(write: String, _operation: u64): "No server has applied this write of {write}.";
-        MayStillCommit(write: String, leader: NodeId, _index: LogIndex, term: Term): "{write} may still be committed, if {leader} reaches a majority in term {term}.";
-        MayCommitIndirectly(write: String, _index: LogIndex, term: Term):
+        NeverApplied(write: WriteName, _operation: u64): "No server has applied this write of {write}.";
+        MayStillCommit(write: WriteName, leader: NodeId, _index: LogIndex, term: Term): "{write} may still be committed, if {leader} reaches a majority in term {term}.";
+        MayCommitIndirectly(write: WriteName, _index: LogIndex, term: Term):
             "{write} is from term {term}. It may still be committed, if a later leader that stores it commits an entry of its own term.";
         /// `client` is "client A" or "the client".
-        CommittedWithoutResult(write: String, index: LogIndex, client: TheClient, _operation: u64): "{write} is committed as entry {index}, but no result has reached {client}.";
-        StuckAtOldLeader(leader: NodeId, write: String, _operation: u64): "{leader} stores {write}, but cannot commit it: a majority has elected a later leader.";
-        OnlyAppended(write: String, _operation: u64): "A leader has appended {write}, but no leader has committed it.";
-        NotAppended(write: String, _operation: u64): "No leader has appended {write}.";
-        OrderInLog(write: String, index: LogIndex, later: String, later_index: LogIndex):
+        CommittedWithoutResult(write: WriteName, index: LogIndex, client: TheClient, _operation: u64): "{write} is committed as entry {index}, but no result has reached {client}.";
+        StuckAtOldLeader(leader: NodeId, write: WriteName, _operation: u64): "{leader} stores {write}, but cannot commit it: a majority has elected a later leader.";
+        OnlyAppended(write: WriteName, _operation: u64): "A leader has appended {write}, but no leader has committed it.";
+        NotAppended(write: WriteName, _operation: u64): "No leader has appended {write}.";
+        OrderInLog(write: WriteName, index: LogIndex, later: WriteName, later_index: LogIndex):
             "The log decides the order: {later} is entry {later_index}, and {write} is entry {index}.";
-        WasStillOpen(write: String, later: String, _operation: u64): "{write} had no result yet when {later} was sent, so either order is allowed.";
+        WasStillOpen(write: WriteName, later: WriteName, _operation: u64): "{write} had no result yet when {later} was sent, so either order is allowed.";
         WithEarlier(index: LogIndex): "The entries before entry {index} are committed with it.";
         ToldByLeader(server: NodeId, leader: NodeId, index: LogIndex):
             "Only the leader counts the copies. A message from {leader} had just told {server} that the leader's commitIndex was {index}.";
@@ -181,10 +181,10 @@ catalogue! {
         OwnEntryCameFirst(leader: NodeId, index: LogIndex, _operation: u64):
             "When the read began, {leader} had not yet committed an entry of its own term. It first had to commit entry {index}, and with it all earlier entries (§8).";
         LeaseRead(server: NodeId): "With leases, the leader trusts for a while that nobody has replaced it. {server} had applied all that this leader had committed.";
-        Overlapped(write: String, _read: u64): "The read overlapped the write {write}: neither had ended before the other began. So both the old value and the new one would be right.";
-        MissedWrite(server: NodeId, write: String, _read: u64): "{server} did not have {write}.";
+        Overlapped(write: WriteName, _read: u64): "The read overlapped the write {write}: neither had ended before the other began. So both the old value and the new one would be right.";
+        MissedWrite(server: NodeId, write: WriteName, _read: u64): "{server} did not have {write}.";
         StillLed(server: NodeId, term: Term, _read: u64): "{server} still took itself for the leader of term {term}.";
-        UnawareOfCommit(server: NodeId, write: String, _read: u64): "{server} stored {write}, but did not know that it was committed.";
+        UnawareOfCommit(server: NodeId, write: WriteName, _read: u64): "{server} stored {write}, but did not know that it was committed.";
         CrashedBeforeReply(server: NodeId, _operation: u64): "{server} crashed before it could reply (§8).";
         HadAppended(server: NodeId, index: LogIndex): "{server} had accepted the request, and appended it as entry {index}.";
         NotLeader(server: NodeId): "Only a leader appends entries, and {server} was not the leader.";
@@ -196,6 +196,9 @@ catalogue! {
         SessionGone(client: TheClient, _operation: u64): "The servers had forgotten the session of {client}, so they could not tell a retry from a new write.";
         SessionWasIdle(idle: InWords<Span>, timeout: Span, _operation: u64): "That session had been idle for {idle}, and its timeout is {timeout}.";
         ExpiresByEntry: "But the servers learn the time only from entries, so a session expires only when a later entry carries the time.";
+        QueuesAreFull: "A client sends one operation at a time. Its next ones wait in a queue, and while that is full, it skips new ones.";
+        /// "There" is that queue.
+        WaitedInQueue(queued: InWords<Span>, took: InWords<Span>, _operation: u64): "One of the latest operations waited there for {queued}, and then took {took}.";
 
         UsedAtOnce(leader: NodeId, index: LogIndex): "{leader} appended the new configuration as entry {index}. A server uses it at once, without waiting for the commit.";
         Joint(old: Several, new: Several): "The servers cannot all switch at the same moment. So each decision needs a majority of {old}, and also one of {new}.";
@@ -247,7 +250,7 @@ catalogue! {
         ClocksApart: "A lease assumes that all clocks run at nearly the same speed, and these did not.";
         ImpossibleStart: "Raft's guarantees assume a state that Raft can reach, and this run did not start in one.";
         SeveralBroken: "Several of Raft's assumptions were broken, and Flotilla cannot tell which one did the harm.";
-        WriteWasLost(write: String, _operation: u64): "The write {write} was lost.";
+        WriteWasLost(write: WriteName, _operation: u64): "The write {write} was lost.";
         /// A whole sentence of the event log.
         Logged(sentence: InWords<Happening>): "{sentence}";
 
@@ -279,6 +282,9 @@ catalogue! {
         /// `running` is a count such as "2 of 5 servers".
         TooFewUp(running: Share):
             "Only {running} can take part in an election, but a candidate needs votes from {needed} (§5.2).", needed = Needed(running.0);
+        UpButLearners(servers: Several):
+            "{servers} is running, but it is a learner, so it neither votes nor stands for election (dissertation §4.2.1)."
+            | "{servers} are running, but they are learners, so they neither vote nor stand for election (dissertation §4.2.1)." for servers;
         UpButRemoved(servers: Several):
             "{servers} is up, but was removed from the configuration, so its vote does not count (§6)."
             | "{servers} are up, but were removed from the configuration, so their votes do not count (§6)." for servers;
@@ -636,7 +642,7 @@ catalogue! {
         AttemptAtServer(server: NodeId): "The latest attempt is waiting at {server}.";
         AtEntry(server: NodeId, index: LogIndex): "The operation is waiting at {server} for entry {index}.";
         /// `share` is a count such as "2 of 5 servers".
-        NoMajorityRuns(share: Share, count: usize):
+        NoMajorityRuns(share: RunningShare, count: usize):
             "The cluster has no majority: {share} is running." | "The cluster has no majority: {share} are running." for count;
         NoSideHasMajority: "The network is cut so that no candidate reaches a majority.";
         HoldsWithoutMajority(leader: NodeId, _operation: u64): "{leader} has the request, but is cut off from a majority.";

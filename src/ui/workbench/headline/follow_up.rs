@@ -112,7 +112,7 @@ fn follow_up_words(context: &RunContext) -> Option<String> {
         Remedy::MendDisk(id) => texts.mend_disk(id),
         Remedy::Heal => texts.heal().to_owned(),
         Remedy::Retry(_) => texts.retry().to_owned(),
-        Remedy::RetryOf(_, write) => texts.retry_of(&write),
+        Remedy::RetryOf(_, write) => texts.retry_of(&write.say(context.lang)),
         Remedy::LoseReply(_) => texts.lose_reply().to_owned(),
         Remedy::WriteForCommit { leader, .. } => texts.write_for_commit(leader),
         Remedy::WriteAs(_, letter) => texts.write_as(letter),

@@ -27,11 +27,11 @@ impl Evidence {
         use WhyQuestion::*;
         let logs = |servers: &[NodeId]| Self::Logs(servers.iter().copied().collect());
         match *question {
-            NoLeader | NoMajority | ElectionLoop | NobodyCanWin | RandomFault | Election(_)
-            | LateElection(_) | SplitVote(..) | Win(..) | Vote(..) | StepDown(_) | Deposal(..)
-            | FailedTransfer(..) | Leads(..) | NoCommit(_) | CannotCommit(_) | Unreached(..)
-            | Unsent(_) | Unserved(..) | Search(..) | NoReply(..) | OutOfReach(..)
-            | WaitingRead(..) | FailedRead(_) => Self::Ring,
+            NoLeader | NoMajority | ElectionLoop | NobodyCanWin | SkippedOperations
+            | RandomFault | Election(_) | LateElection(_) | SplitVote(..) | Win(..) | Vote(..)
+            | StepDown(_) | Deposal(..) | FailedTransfer(..) | Leads(..) | NoCommit(_)
+            | CannotCommit(_) | Unreached(..) | Unsent(_) | Unserved(..) | Search(..)
+            | NoReply(..) | OutOfReach(..) | WaitingRead(..) | FailedRead(_) => Self::Ring,
 
             // A voter compares the candidate's log with its own.
             Refusal(one, other) | BackUp(one, other) => logs(&[one, other]),

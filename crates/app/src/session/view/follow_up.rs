@@ -1,6 +1,6 @@
 //! The question or the action beside the headline.
 
-use flotilla_explain::wording::{Capital, TheClient};
+use flotilla_explain::wording::{Capital, TheClient, WriteName};
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{ClientLetter, NodeChange};
@@ -22,13 +22,13 @@ catalogue! {
         /// "It" is a write, and "they" are writes.
         Survive(leader: NodeId, count: usize): "Will it survive if {leader} crashes?" | "Will they survive if {leader} crashes?" for count;
         /// `write` is a key and its value, such as "x=1", here and below.
-        SurviveOf(leader: NodeId, write: String): "Will {write} survive if {leader} crashes?";
+        SurviveOf(leader: NodeId, write: WriteName): "Will {write} survive if {leader} crashes?";
         /// A button beside it opens the tab Timers.
         WhoLeads: "Who will lead next?";
         Cut: "What if you cut the network?";
         CutOffLeader(leader: NodeId): "What if you cut off the leader, {leader}?";
         Heal(client: TheClient): "What will {client} hear if you heal?";
-        HealOf(client: TheClient, write: String): "What will {client} hear about {write} if you heal?";
+        HealOf(client: TheClient, write: WriteName): "What will {client} hear about {write} if you heal?";
         /// "That" is that its write is gone.
         RetryOfGone(client: Capital, _request: u64): "{client} cannot know that. What if it retries?";
         /// "It" is a client.
@@ -67,7 +67,7 @@ pub enum Remedy {
     /// The write with this number has no result.
     Retry(u64),
     /// The same with the name of the write, which the headline lacks.
-    RetryOf(u64, String),
+    RetryOf(u64, WriteName),
     /// The form's client cannot reach the leader, but the client beside this server can.
     WriteAs(NodeId, ClientLetter),
     /// The client beside this server reaches only a leader that has been replaced.

@@ -6,7 +6,8 @@ use flotilla_simulator::sim::{Server, World};
 use super::awaited::grouped;
 use super::{Describe, Description};
 use crate::facts::{
-    MissingVotesCause, NoWinnerCause, hopeless_wait, removed_but_running, running_servers,
+    MissingVotesCause, NoWinnerCause, hopeless_wait, removed_but_running, running_learners,
+    running_servers,
 };
 use crate::observed::dry_run::in_reach;
 use crate::observed::majority::newest_configuration;
@@ -124,6 +125,7 @@ fn no_winner(no_winner: NoWinnerCause, to: &mut Description<'_>) {
             } else {
                 Reason::TooFewUp(Share(up))
             });
+            to.say_of(running_learners(world), Reason::UpButLearners);
             to.say_of(removed, Reason::UpButRemoved);
             if let Some(asker) = up.nodes().iter().next() {
                 to.say_present_faults(asker, up.others());

@@ -1,7 +1,7 @@
 //! The claims of each line of the narration, at the event that it describes.
 
 use flotilla_explain::Explained;
-use flotilla_explain::wording::{Line, Reason};
+use flotilla_explain::wording::{Line, Reason, Say, WriteName};
 use flotilla_raft::{
     AppendResult, LogIndex, MessageKind, Node, NodeSet, Payload, Refusal, Rule, RuleChange, Term,
     VoteRefusal,
@@ -11,6 +11,7 @@ use flotilla_simulator::sim::{
     Happening, MessageSummary, OperationFailure, OperationStep, Outcome, RequestState, Server,
     World,
 };
+use flotilla_text::i18n::Lang;
 
 use super::claims::claims_of;
 use super::facts::{
@@ -37,9 +38,9 @@ claims_of!(Line, LINES, fn line(at) {
     CampaignsAlone(server, term) => [at.members(server).electorate() == server.into(), at.term(server) == term],
     CampaignsToo(server, other) => [at.candidates(at.term(server)) == NodeSet::from_iter([server, other])],
     CampaignTogether(count, term) => [at.candidates(term).len() == count],
-    CampaignsInVain(server, reach, voters) => [
+    CampaignsInVain(server, reach) => [
         at.reaches_too_few(server),
-        counts(&format!("{reach} of {voters}"), at.team(server), at.members(server)),
+        counts(&reach.0.say(Lang::English), at.team(server), at.members(server)),
     ],
     CampaignsInVainJoint(server, reach) => [at.reaches_too_few(server), counts(&english(&reach), at.team(server), at.members(server))],
     CampaignInTurn(servers) => [each(ids(&english(&servers)), |server| at.reaches_too_few(server))],
@@ -73,7 +74,7 @@ claims_of!(Line, LINES, fn line(at) {
     LosesMajority(server) => [has_stepped_down(at, server), at.server(server).raft().check_quorum],
 
     Appends(server, what) => [at.entries(&what).contains(&(at.server(server).log().last_index(), at.colour)), at.leads(server, at.colour)],
-    StaysOpen(entry, reach, voters) => [stays_open(at, &entry, |servers, members| counts(&format!("{reach} of {voters}"), servers, members))],
+    StaysOpen(entry, reach) => [stays_open(at, &entry, |servers, members| counts(&reach.0.say(Lang::English), servers, members))],
     StaysOpenJoint(entry, needed, reach) => [stays_open(at, &entry, |servers, members| needs(&english(&needed), members) && servers.intersection(members.electorate()) == reach.0)],
     Lost(entry, from, to) => [
         !at.world.carries(from, to),
@@ -143,13 +144,13 @@ claims_of!(Line, LINES, fn line(at) {
     HandsOver(server, _, to) => [now!(at, Happening::Operation { step, .. } if step == OperationStep::Refused(server, Refusal::HandsOver { to }))],
     CannotCommit(server, writes, reach) => [
         wait_at(at, server, &writes),
-        counts(&english(&reach), at.reach(server), at.members(server)),
+        counts(&reach.0.say(Lang::English), at.reach(server), at.members(server)),
         !can_commit(at, server, at.reach(server)),
     ],
     CannotStore(server, writes) => [wait_at(at, server, &writes), at.team(server) != at.reach(server), !can_commit(at, server, at.team(server))],
     CannotRead(server, _, reach) => [
         at.server(server).is_leader(),
-        counts(&english(&reach), at.reach(server), at.members(server)),
+        counts(&reach.0.say(Lang::English), at.reach(server), at.members(server)),
         !can_commit(at, server, at.reach(server)),
     ],
     Retries(what, server) => [at.server(server).is_leader(), at.is_operation(&what, |record| record.outcome == Outcome::Pending)],
@@ -347,7 +348,7 @@ claims_of!(Line, LINES, fn line(at) {
     Overtaken(read, write, number) => [
         line(&read.0, at).1.is_none(),
         at.is_operation(&write, |record| matches!(record.outcome, Outcome::Ok(_))),
-        reasons::reason(&Reason::Overlapped(write.clone(), number), at).1.is_none(),
+        at.is_operation(&write, |record| reasons::reason(&Reason::Overlapped(WriteName::of(&record.operation), number), at).1.is_none()),
     ],
     PromotesAbsent(leader, servers) => [each(servers.0, |id| at.members(leader).is_voter(id) && !at.team(leader).contains(id))],
     ChangesDropped(leader, changes, count) => [

@@ -38,6 +38,7 @@ claims_of!(WhyQuestion, QUESTIONS, fn question(at) {
     Leads(leader, _) => [at.server(leader).is_leader(), !at.is_outdated(leader)],
     CannotCommit(leader) => [at.server(leader).is_leader(), !at.members(leader).for_commits().is_quorum(at.team(leader)) || !at.has_rafts_rules()],
     NobodyCanWin => [at.world.leader().is_none() || !at.can_decide()],
+    SkippedOperations => [at.world.skipped_operations() > 0],
     Fate(asked) => [super::fates::fate(asked.fate, &asked.write, at).1.is_none()],
     Overwrite(server) => [!at.deleted(server).is_empty()],
     LostInCrash(server) => [now!(at, Happening::Crashed(id) if id == server)],

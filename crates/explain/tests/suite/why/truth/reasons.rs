@@ -136,9 +136,13 @@ claims_of!(Reason, REASONS, fn reason(at) {
     NothingConflicted(server, leader) => [now!(at, Happening::Delivered(MessageHead { from, to, says: MessageSummary::AppendEntries { entries: 0, .. }, .. })
         if (from, to) == (leader, server))],
     LogsDiffered(server, leader, index) => [ever!(at, Happening::Rule(id, Rule::LogMismatch { from, prev_log_index, .. }) if (id, from, prev_log_index) == (server, leader, index))],
-    EntryWasOvertaken(server, index) => [at.server(server).log().last_index() < index, at.world.messages().any(|flight| {
-        matches!(flight.head(), MessageHead { to, says: MessageSummary::AppendEntries { previous, entries, .. }, .. }
-            if to == server && previous.0 < index && index.0 <= previous.0.0 + entries)
+    EntryWasOvertaken(server, index) => [at.past().any(|world| {
+        let is_on_its_way = world.messages().any(|flight| {
+            matches!(flight.head(), MessageHead { to, says: MessageSummary::AppendEntries { previous, entries, .. }, .. }
+                if to == server && previous.0 < index && index.0 <= previous.0.0 + entries)
+        });
+        let rejects = |happening: &Happening| matches!(*happening, Happening::Rule(id, Rule::LogMismatch { .. }) if id == server);
+        world.happenings().iter().any(rejects) && world.server(server).unwrap().log().last_index() < index && is_on_its_way
     })],
     Copies(leader, index, copies) => [
         is_in_use(at, copies.0),
@@ -195,7 +199,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
         let read = at.world.operation(number).unwrap();
         is_first && at.has_led(leader, own.term) && read.asked < own.at && Some(own.at) <= read.ended
     })],
-    OrderInLog(write, index, later, later_index) => [later_index < index, [(write.as_str(), index), (later.as_str(), later_index)].iter().all(|&(name, index)| {
+    OrderInLog(write, index, later, later_index) => [later_index < index, [(&*write, index), (&*later, later_index)].iter().all(|&(name, index)| {
         at.is_operation(name, |record| super::fates::attempts(at, record.number).iter().any(|&entry| entry.0 == index && at.is_committed(index, entry.1)))
     })],
     WasStillOpen(_, later, number) => [at.is_operation(&later, |other| other.number > number && Some(other.asked) <= at.world.operation(number).unwrap().ended)],
@@ -279,6 +283,8 @@ claims_of!(Reason, REASONS, fn reason(at) {
     NoReply(.., number) => [!is_ok(at, number)],
     AwaitedLeader(leader, term, time) => [happened_at(at, time.0, |happening| *happening == Happening::Rule(leader, Rule::BecomeLeader { term }))],
     ExpiresByEntry => [ever!(at, Happening::Operation { step: OperationStep::Retried, .. })],
+    QueuesAreFull => [at.world.skipped_operations() > 0],
+    WaitedInQueue(queued, took, number) => [is_ok(at, number), at.world.operation(number).unwrap().waited() == Some(queued.0 + took.0)],
     SessionWasIdle(idle, timeout, operation) => [
         idle.0 > timeout && timeout == at.world.config().clients.session_timeout,
         at.world.operation(operation).unwrap().asked + idle.0 <= at.world.now(),
@@ -360,6 +366,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
         at.running().iter().all(|id| !could_win(at, id)),
         configurations(at).any(|members| counts(at, up, at.running(), members) && !members.is_quorum(at.running())),
     ],
+    UpButLearners(servers) => [is_subset(servers.0, at.running()), configurations(at).any(|members| is_subset(servers.0, members.learners()))],
     UpButRemoved(servers) => [is_subset(servers.0, at.running()), configurations(at).any(|members| members.members().intersection(servers.0).is_empty())],
     DisksHang(servers) => [is_subset(servers.0, at.those(Server::disk_hangs))],
     OutOfReach => [at.running().iter().all(|id| !may_campaign(at, id) || at.reaches_too_few(id))],

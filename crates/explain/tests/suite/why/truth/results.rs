@@ -41,6 +41,7 @@ claims_of!(ServerResult, SERVER_RESULTS, fn server_result(at) {
     NewVoters(voters, _) => [voters.0 == at.world.configuration().voters()],
     CaughtUp(servers) => [have_leaders_log(at, servers.0, at.world.leader().unwrap()), each(servers.0, |id| !before_action(at).server(id).unwrap().is_up())],
     KeepWriting => [at.world.load().is_some_and(|load| load.writes != Probability::NEVER)],
+    SkipOperations => [at.world.under_load(), at.world.skipped_operations() > 0],
     KeepReading => [at.world.load().is_some_and(|load| load.writes == Probability::NEVER)],
 });
 
