@@ -56,7 +56,7 @@ walk("an old leader sees only its own log and what the others have confirmed", a
   await choose(page, "S1", "See what S1 knows");
   await page.locator(".words > .why").click();
   await goes(showEverything(page));
-  await page.getByRole("heading", { level: 2, name: /^S1/ }).waitFor();
+  await page.getByRole("heading", { level: 2, name: "Server S1" }).waitFor();
 }, LAPTOP);
 
 walk("a screen reader cannot tell a crashed leader from one that is cut off", async (page) => {
