@@ -119,7 +119,7 @@ pub fn keepers_of_change(at: &Truth<'_>, leader: NodeId) -> NodeSet {
     at.keepers(index, log.term_at(index).unwrap_or_default())
 }
 
-/// Reads `2 of 5 servers` and `2 of 3 old and 1 of 3 new voters`.
+/// Reads `2 of 5 servers`, `2 of 5 voters` beside learners, and `2 of 3 old and 1 of 3 new voters`.
 pub fn is_share(said: &Share, servers: NodeSet, members: Configuration) -> bool {
     let among =
         |group: NodeSet| format!("{} of {}", group.intersection(servers).len(), group.len());
@@ -131,7 +131,9 @@ pub fn is_share(said: &Share, servers: NodeSet, members: Configuration) -> bool 
             among(members.voters())
         )
     } else {
-        said.trim_end_matches('s') == format!("{} server", among(members.voters()))
+        let has_learners = !members.learners().is_empty();
+        let noun = if has_learners { "voter" } else { "server" };
+        said.trim_end_matches('s') == format!("{} {noun}", among(members.voters()))
     }
 }
 
