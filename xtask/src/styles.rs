@@ -34,6 +34,7 @@ const OF_THE_PAGE: &[&str] = &[
     "workbench/logs/rows.css",
     "workbench/logs/entry.css",
     "workbench/logs/repair.css",
+    "workbench/logs/verdict.css",
     "workbench/logs/knowledge.css",
     "workbench/logs/all-stores.css",
     "workbench/timers.css",

@@ -129,4 +129,6 @@ pub enum WhyButton {
     Twin,
     /// In the story's row with this number.
     Row(u64),
+    /// In the row of the logs that tells the decision in this event.
+    Verdict(u64),
 }

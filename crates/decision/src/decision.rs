@@ -12,6 +12,7 @@ use crate::checks;
 use crate::deed::{Deed, DeedVerb, PriorState, TurningPoint};
 use crate::mark::DecisionMark;
 use crate::transition::{DecisionInput, Outgoing, Transition};
+use crate::verdict::RowVerdict;
 
 #[derive(Clone, Debug)]
 pub struct Decision {
@@ -38,6 +39,8 @@ pub struct Decision {
     pub replies_to_client: bool,
     /// `None` if the server has compared nothing that the logs show.
     pub mark: Option<DecisionMark>,
+    /// `None` for a routine decision, and for one that no row of the logs tells.
+    pub verdict: Option<RowVerdict>,
 }
 
 impl Decision {
@@ -80,8 +83,10 @@ impl Decision {
             rules: event.rules,
             sends: event.sends,
             mark: None,
+            verdict: None,
         };
         decision.mark = DecisionMark::of(&decision, earlier);
+        decision.verdict = RowVerdict::of(&decision, earlier);
         Some(decision)
     }
 

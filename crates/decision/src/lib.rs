@@ -9,6 +9,7 @@
 //! A [`Deed`] says what the server did, and how much that matters. It needs no copy of the world, and recordings have deeds, too.
 //!
 //! The page's session chooses the decision to show. It draws its [`DecisionMark`] in the logs, and asks its [`Quiz`].
+//! All decisions of one hop stand in the rows of the logs together, as [`HopVerdicts`].
 
 mod changes;
 mod check;
@@ -17,11 +18,13 @@ mod decision;
 mod deed;
 mod dilemma;
 mod headline;
+mod hop;
 mod mark;
 mod quiz;
 mod repair;
 mod replay;
 mod transition;
+mod verdict;
 mod wording;
 
 pub use changes::VariableChange;
@@ -30,8 +33,10 @@ pub use decision::Decision;
 pub use deed::{Deed, DeedVerb, PriorState, TurningPoint};
 pub use dilemma::{ComparedValue, Dilemma, check_figure};
 pub use headline::told_by;
+pub use hop::HopVerdicts;
 pub use mark::{DecisionMark, MarkSpot};
 pub use quiz::{Quiz, QuizAnswer, QuizQuestion};
 pub use repair::{LogRepair, RepairStep};
 pub use replay::Decisions;
 pub use transition::{DecisionInput, Outgoing};
+pub use verdict::{RowVerdict, VerdictKind};

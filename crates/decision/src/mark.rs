@@ -21,6 +21,7 @@ const LOST_MAX: usize = 16;
 pub struct DecisionMark {
     /// The server that decides.
     pub server: NodeId,
+    pub event: u64,
     /// Never empty. Of two, the first is the left side of the formula.
     pub spots: Vec<MarkSpot>,
     /// `false` if a check has stopped the server.
@@ -156,6 +157,7 @@ impl DecisionMark {
         }
         Some(Self {
             server: decision.server,
+            event: decision.event,
             spots,
             passes: check.actual != Ruling::Stop,
             lost: lost_entries(decision),
@@ -175,6 +177,7 @@ impl Decision {
         }
         Some(DecisionMark {
             server: self.server,
+            event: self.event,
             spots: vec![MarkSpot::at_server(self.server)],
             passes: true,
             lost: Vec::new(),
@@ -195,7 +198,7 @@ impl MarkSpot {
     }
 
     /// An empty log and a snapshot have no entry to mark, so their server stands for them.
-    fn at(server: NodeId, index: LogIndex, world: &World) -> Self {
+    pub(crate) fn at(server: NodeId, index: LogIndex, world: &World) -> Self {
         match world.server(server).map(|server| server.log()) {
             Some(log) if index >= log.first_index() => Self {
                 server,
@@ -206,7 +209,7 @@ impl MarkSpot {
         }
     }
 
-    fn fits(self, world: &World) -> bool {
+    pub(crate) fn fits(self, world: &World) -> bool {
         self.index
             .is_none_or(|index| self == Self::at(self.server, index, world))
     }

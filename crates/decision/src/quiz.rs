@@ -88,14 +88,6 @@ fn commit_index_after(decision: &Decision) -> LogIndex {
 }
 
 impl Quiz {
-    /// `true` if another server makes the same checks, with the same values, on the same sender's message.
-    pub fn repeats(decision: &Decision, last: &Decision) -> bool {
-        let sender = |decision: &Decision| decision.message().map(|message| message.from);
-        decision.server != last.server
-            && sender(decision) == sender(last)
-            && decision.checks == last.checks
-    }
-
     /// `None` for a routine decision, under changed rules, and if the answer does not follow from Figure 2.
     pub fn of(decision: &Decision) -> Option<Self> {
         let is_unfair = |refinement: &Refinement| {

@@ -23,6 +23,8 @@ pub struct LogRepair {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RepairStep {
+    /// The consistency check has passed, and the follower has deleted nothing.
+    Match,
     /// The consistency check has failed.
     Rejection,
     /// The follower has deleted the entries of its `former` log from `first` on.
@@ -36,7 +38,7 @@ pub enum RepairStep {
 }
 
 impl LogRepair {
-    /// `check` is the deciding one. `None` if it is no step of a repair, or if the leader sends a snapshot or nothing.
+    /// `None` if the `check` is no step of a repair, or if the leader sends a snapshot or nothing.
     pub(crate) fn of(decision: &Decision, check: &RuleCheck) -> Option<Self> {
         if let Operands::Rejected {
             follower, previous, ..
@@ -64,6 +66,11 @@ impl LogRepair {
             },
             (None, Operands::PreviousEntry { .. }) if check.actual == Ruling::Stop => {
                 RepairStep::Rejection
+            }
+            (None, Operands::PreviousEntry { .. })
+                if [check.actual, check.demanded] == [Ruling::GoOn; 2] =>
+            {
+                RepairStep::Match
             }
             (None, _) => return None,
         };
@@ -106,6 +113,7 @@ impl LogRepair {
     /// a deletion may have no conflict, or a failed check.
     pub fn comparisons(&self) -> Vec<(LogIndex, bool)> {
         match &self.step {
+            RepairStep::Match => vec![(self.prev_log_index, true)],
             RepairStep::Rejection => vec![(self.prev_log_index, false)],
             RepairStep::NextTry { .. } => Vec::new(),
             RepairStep::Deletion { former, first, .. } => {

@@ -33,6 +33,7 @@ pub(crate) struct LogsPart {
     on_stores: Callback<MouseEvent>,
     /// Explains the decision that the logs mark.
     on_mark: Callback<MouseEvent>,
+    on_verdict: Callback<u64>,
 }
 
 #[hook]
@@ -45,6 +46,9 @@ pub(super) fn use_logs(context: &Rc<RunContext>) -> LogsPart {
         on_stores: use_callback(shows_stores.setter(), |_, shows| shows.set(true)),
         shows_stores,
         on_mark: use_callback(app.clone(), |_, app| app.send(Msg::AskAboutDecision)),
+        on_verdict: use_callback(app.clone(), |event, app| {
+            app.send(Msg::AskAboutVerdict(event))
+        }),
     }
 }
 
@@ -110,22 +114,18 @@ impl LogsPart {
         } else {
             context.view.declared
         };
+        let offers_why = context.app.state().offers_why() && !context.shows_twins();
         html! {
             <Logs logs={ByAddress::new(&context.view.logs)} committed={context.view.committed} {declared} commit_note={context.view.commit_note.clone()}
                 {groups} {beside} {keeps_rows} folded={folded.unwrap_or_default()} is_untouched={has_key && context.view.is_untouched}
-                {decision} repair={context.repair()} has_decisions={!run.is_trace} has_key={has_key && allows_key(context)} {legend} remedy={follow_up}
-                on_why={self.on_mark()} featured={&context.view.featured} previews_cut={cut.is_some()} outsiders={outsiders(context)} {variables}
+                {decision} repair={context.explained_repair()} verdicts={context.verdicts()} has_decisions={!run.is_trace} has_key={has_key && allows_key(context)} {legend} remedy={follow_up}
+                on_why={offers_why.then(|| self.on_mark.clone())} on_verdict={offers_why.then(|| self.on_verdict.clone())}
+                featured={&context.view.featured} previews_cut={cut.is_some()} outsiders={outsiders(context)} {variables}
                 labels={labels(context)} is_short={context.is_card()} hidden={context.session.hidden()} spotlight={context.session.spotlight()}
                 marks_conflicts={context.session.marks_conflicts()} caption={caption(context)} is_moving={!run.under_load } take={context.session.take()}
                 is_playing={run.playing} is_at_turning_point={run.wait.is_some()}
                 suspects={context.session.suspects()} selected={context.selected} on_select={&context.on_select} />
         }
-    }
-
-    /// `None` where a press on the mark could not show an answer.
-    fn on_mark(&self) -> Option<Callback<MouseEvent>> {
-        (self.context.app.state().offers_why() && !self.context.shows_twins())
-            .then(|| self.on_mark.clone())
     }
 
     /// The tabs beside the logs, with the content of the shown one. Cards and comparisons have none.

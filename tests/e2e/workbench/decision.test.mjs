@@ -62,5 +62,5 @@ walk("a wrong answer by keyboard names the check, and leads to its rule", async 
   await page.goBack();
   await button(why, "Next question").click();
   await button(why, "Reject").click();
-  await reads(why, /Your answer is right\..*S1 gets AppendEntries.*log\[2\]/s);
+  await reads(why, /Your answer is right\..*S2 gets AppendEntries.*log\[3\]/s);
 }, LAPTOP);

@@ -1,4 +1,4 @@
-// What one server knows, and the AppendEntries above a follower's row.
+// What one server knows, and each follower's decision in its row.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -75,22 +75,42 @@ walk("a screen reader cannot tell a crashed leader from one that is cut off", as
 }, LAPTOP);
 
 for (const [name, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
-  walk(`a ${name} shows the message and the follower's whole log at each step of the repair in Figure 7`, async (page) => {
+  walk(`a ${name} shows each rejection and overwrite of Figure 7 in its row, and compares it on a press`, async (page) => {
+    const verdicts = page.locator(".row-verdict");
     await stand(page, 0, FIGURE_7);
-    const signs = new Set();
+    for (let count = 0; count < 4; count++) await step(page);
+    await reads(page.locator(".narration"), /^Six followers check entry 10/);
+    await counts(page.locator(".row-verdict.says-no"), 4);
+    await counts(page.locator(".verdict-frame:not(.joins-above)"), 1);
+    assert.deepEqual(await page.locator(".deleted-row .entry").allInnerTexts(), ["6", "7", "7"]);
 
-    for (let count = 0; count < 14; count++) {
-      await step(page);
-      if (await page.locator(".repair").count() === 0) continue;
-
-      await reads(page.locator(".repair-caption"), /^AppendEntries S1 → S\d: prevLogIndex \d+, prevLogTerm \d$/);
-      const follower = page.locator(".repair + :not(.repair)");
-      const parts = page.locator(".repair-caption, .repair-previous, .repair .entry").or(follower.locator(".entry"));
-      for (const part of await parts.all()) await isSeen(part);
-      await counts(page.locator(".logs .fold-mark, td > .decision-spot, .decision-line del"), 0);
-      assert.deepEqual(await page.evaluate(misdrawnLogs), []);
-      signs.add((await page.locator(".repair-sign").allInnerTexts()).join(""));
+    const ofS7 = button(page, "S7: rejects, entry 10 has term 3, not 6. Why?");
+    if (options === PHONE) {
+      const { x, y } = await page.locator("[data-entry='7-2']").boundingBox();
+      await page.touchscreen.tap(x + 8, y + 8);
+    } else {
+      await button(page, /^S6: rejects/).focus();
+      await page.keyboard.press("ArrowDown");
+      await page.keyboard.press("Enter");
     }
-    assert.deepEqual([...signs].sort(), ["", "=≠", "≠"]);
+    await region(page, /^Why did S7 reject/).waitFor();
+    await reads(page.locator(".repair-caption"), /^AppendEntries S1 → S7: prevLogIndex 10, prevLogTerm 6$/);
+    for (const part of await page.locator(".repair-caption, .repair-previous, .repair .entry").all()) await isSeen(part);
+    assert.deepEqual(await page.locator(".repair-sign").allInnerTexts(), ["≠"]);
+
+    await page.keyboard.press("Escape");
+    await hasFocus(ofS7);
+    await reads(page.locator(".narration"), /^Six followers check entry 10/);
+
+    const overwrites = [];
+    for (let count = 0; count < 14; count++) {
+      for (const part of await verdicts.or(page.locator(".deleted-row .entry")).all()) await isSeen(part);
+      await counts(page.locator(".repair, .logs .fold-mark, .decision-line del"), 0);
+      assert.deepEqual(await page.evaluate(misdrawnLogs), []);
+      const names = await verdicts.evaluateAll((all) => all.map((one) => one.ariaLabel));
+      overwrites.push(...names.filter((words) => words.includes("overwrites")).map((words) => words.slice(0, 2)));
+      await step(page);
+    }
+    assert.deepEqual(overwrites.sort(), ["S4", "S5", "S6", "S7"]);
   }, options);
 }

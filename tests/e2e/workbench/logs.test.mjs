@@ -362,20 +362,16 @@ for (const [where, options] of [["a laptop", LAPTOP], ["a phone", PHONE]]) {
     await step(page);
     const line = page.locator(".decision-line");
     await reads(line, /S\d compares the terms of entry 3: 1\s≠\s2\. It rejects/);
+    await counts(button(page, /^S[12]: rejects, entry 3 has term 1, not 2/), 1);
     assert.deepEqual(await boxes(page.locator(".log-index")), columns);
 
-    const frame = await page.locator(".repair-sign i").boundingBox();
-    const framed = await page.locator("[data-entry]").evaluateAll((all, { x, y, width, height }) => all.filter((entry) => {
-      const box = entry.getBoundingClientRect();
-      const [across, down] = [box.x + box.width / 2 - x, box.y + box.height / 2 - y];
-      return across > 0 && across < width && down > 0 && down < height;
-    }).map((entry) => entry.dataset.entry), frame);
-    assert.match(`${framed}`, /^[12]-3$/);
+    const framed = await page.locator(".verdict-frame + [data-entry]").evaluateAll((all) => all.map((entry) => entry.dataset.entry));
+    assert.match(`${framed}`, /^[12]-3,4-3$/);
     assert(await line.evaluate(isInSight));
-    await counts(page.locator(".log-key"), options === LAPTOP ? 1 : 0);
+    // The verdict has taken the place of this remark, which now has the line of the key.
+    await counts(page.locator(".displaced-remarks", { hasText: "will be overwritten" }), options === LAPTOP ? 1 : 0);
+    await counts(page.locator(".log-key"), 0);
     assert.deepEqual(await page.evaluate(cutOrCovered), []);
-    // On a phone, the message above the follower's row takes the room of the requests.
-    if (options === LAPTOP) await showsData(page, ["y=4", "y=5"]);
-    else assert.deepEqual(await page.evaluate(misdrawnLogs), []);
+    await showsData(page, ["y=4", "y=5"]);
   }, options);
 }

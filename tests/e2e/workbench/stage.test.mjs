@@ -280,11 +280,11 @@ walk("time stands at the overwrite, and its message rests beside the receiver", 
 
   await reads(page.locator(".narration"), /^S2 overwrites city=Paris/);
   await reads(region(page, words.logs), /S2 finds equal terms at entry 2, but not at entry 3/);
-  await reads(page.locator(".repair-former .is-deleted").first(), /city=\s*Paris$/);
-  await reads(page.locator(".repair-caption"), /^AppendEntries S5 → S2: prevLogIndex 2/);
+  await reads(page.locator(".deleted-row .entry"), /city=\s*Paris$/);
+  await button(page, "S2: accepts, overwrites from entry 3. Why?").waitFor();
   assert((await writings(page)).every(({ text }) => !text.startsWith("AppendEntries")));
 
-  await page.mouse.click(...(await between(page, "S5", "S2", 0.79)));
+  await page.mouse.click(...(await between(page, "S5", "S2", 0.7)));
   await reads(page.locator("#answer"), /S2 gets AppendEntries from S5/);
   await becomes(page, "S2", "follower");
 
@@ -292,7 +292,7 @@ walk("time stands at the overwrite, and its message rests beside the receiver", 
   const names = async () => (await texts(page)).filter((text) => /^(AppendEntries|heartbeat|accepted|rejected)/.test(text));
   await stand(page, 2_000_000, HEALED);
   await step(page);
-  await reads(page.locator(".repair-caption"), /^AppendEntries S2 → S3/);
+  await button(page, /^S3: (accepts|rejects)/).waitFor();
   assert.deepEqual(await names(), []);
   assert.deepEqual(await coveredWords(page), []);
 

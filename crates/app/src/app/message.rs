@@ -135,6 +135,8 @@ pub enum Msg {
     UnfoldDecision(bool),
     /// Explains the decision that the logs mark.
     AskAboutDecision,
+    /// Explains the decision in this event, which a row of the logs tells.
+    AskAboutVerdict(u64),
     ChooseTab(&'static str),
     /// Opens Details at this tab, and moves the focus there.
     OpenTab(&'static str),

@@ -385,6 +385,7 @@ impl App {
                 self.change_details(|details| details.unfolds_decision = is_on)
             }
             Msg::AskAboutDecision => self.ask_about_decision(),
+            Msg::AskAboutVerdict(event) => self.ask_about_verdict(event),
             Msg::ShowDetails(is_open) => self.change_details(|details| {
                 details.is_open = is_open;
                 details.shows_moment = false;

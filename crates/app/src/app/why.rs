@@ -4,8 +4,8 @@ use super::App;
 use crate::details::{DetailsState, STORY, WHY};
 use crate::effect::{FocusTarget, PageEffect, WhyButton};
 use crate::screen::{RunTools, Screen};
-use crate::session::WhyAct;
 use crate::session::act::Act;
+use crate::session::{DecisionAct, WhyAct};
 
 /// The state to which closing the answer returns.
 pub(super) struct AnswerOrigin {
@@ -54,7 +54,7 @@ impl App {
 
         self.act(match button {
             WhyButton::Twin => Act::WhyOfTwin(act),
-            WhyButton::Headline | WhyButton::Row(_) => Act::Why(act),
+            WhyButton::Headline | WhyButton::Row(_) | WhyButton::Verdict(_) => Act::Why(act),
         });
         if self.has_tools() {
             self.change_details(|details| details.open_at(WHY));
@@ -67,6 +67,18 @@ impl App {
         self.ask_why(
             WhyButton::Headline,
             question.map_or(WhyAct::Open, WhyAct::Ask),
+        );
+        self.note_moment(true);
+    }
+
+    pub(super) fn ask_about_verdict(&mut self, event: u64) {
+        let earlier = self.session().question_of_earlier_verdict(event);
+        if earlier.is_none() {
+            self.act(Act::Decide(DecisionAct::Show(event)));
+        }
+        self.ask_why(
+            WhyButton::Verdict(event),
+            earlier.map_or(WhyAct::Open, WhyAct::Ask),
         );
         self.note_moment(true);
     }

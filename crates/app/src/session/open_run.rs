@@ -11,7 +11,7 @@ use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::SharedRun;
 use flotilla_timeline::{Moment, Tempo, Timeline};
 
-use super::act::{CardRun, DecisionAct};
+use super::act::{CardRun, DecisionAct, WhyAct};
 use super::actions;
 use super::actions::undo_history::UndoHistory;
 use super::clients::ClientChoice;
@@ -258,6 +258,32 @@ impl OpenRun {
 
         action.leave_old_branch(&mut self.playback)?;
         Ok(true)
+    }
+
+    /// A question about another event than the headline's singles that event out, and so does the way to any event.
+    pub(crate) fn ask(&mut self, act: WhyAct) {
+        let from = self.playback.timeline().moment();
+        let goes_back = matches!(act, WhyAct::Close | WhyAct::Return);
+        let last_event = self.playback.run().world().events();
+        let asks_about_last = matches!(&act, WhyAct::Ask(asked) if asked.event == last_event);
+        let leaves_headline = asks_about_last && self.headline().event != last_event;
+
+        if act == WhyAct::Close {
+            self.deciding.leave_choice(&self.playback);
+        }
+        if self.playback.is_unguided() {
+            self.asking
+                .act_and_pause(act, &mut self.playback, |playback| {
+                    self.teller.headline(playback, &mut self.deciding)
+                });
+        } else {
+            self.asking.act(act, &mut self.playback);
+        }
+
+        let timeline = self.playback.timeline();
+        if leaves_headline || timeline.moment() != from || timeline.is_under_way() {
+            self.deciding.note_move(!goes_back, &self.playback);
+        }
     }
 
     pub(crate) fn decide(&mut self, act: DecisionAct) {

@@ -185,9 +185,10 @@ fn every_stop_with_a_decision_shows_it() {
             ]
             .iter()
             .any(|part| words.contains(part));
-            let subjects = told
-                .sentence
-                .servers()
+            let sums_up = words.contains("followers check") || words.contains("servers get");
+            let subjects = sums_up
+                .then(|| tab.app.session().verdicts().summed_up())
+                .or(told.sentence.servers())
                 .or(first_named.map(|first: NodeId| first.into()));
             if subjects.is_some_and(|subjects| !subjects.contains(shown.server)) && !is_about_others
             {
@@ -210,9 +211,9 @@ fn question_gives_nothing_away_and_leaves_the_run_alone() {
     let steps = own_steps(tab.app.session());
     decide(&mut tab, DecisionAct::Ask(true));
 
-    // S1 and S2 make the same three decisions, and each is asked once.
+    // S1 and S2 make the same three decisions.
     let mut answers = Vec::new();
-    for _ in 0..3 {
+    for _ in 0..6 {
         // A quick second press only ends the way to the question.
         tab.act(Act::Step);
         step(&mut tab);
@@ -229,7 +230,10 @@ fn question_gives_nothing_away_and_leaves_the_run_alone() {
         assert_eq!(tab.app.session().decision_mark(), decision.mark);
         answers.push(quiz.right.to_string());
     }
-    assert_eq!(answers, ["Reject", "Reject", "Entries 2 to 3"]);
+    assert_eq!(
+        answers,
+        [["Reject"; 2], ["Reject"; 2], ["Entries 2 to 3"; 2]].concat()
+    );
     assert_eq!(own_steps(tab.app.session()), steps);
     assert!(tab.app.details().is_open);
 }
@@ -309,7 +313,7 @@ fn one_press_of_why_follows_the_repair() {
     let asked = AskedQuestion::of(&tab.app.session().view().narration).unwrap();
     tab.act(Act::Why(WhyAct::Ask(asked)));
 
-    step_until(&mut tab, "overwrites");
+    step_until(&mut tab, "two accept and overwrite");
 
     let session = tab.app.session();
     let (asked, _) = session.answer(&session.view().narration).unwrap();
@@ -325,14 +329,14 @@ fn one_press_of_why_follows_the_repair() {
 #[test]
 fn lost_entries_stay_until_the_next_stop() {
     let mut tab = conflict();
-    step_until(&mut tab, "overwrites");
+    step_until(&mut tab, "two accept and overwrite");
 
     let lost = tab.app.session().decision_mark().unwrap().lost;
     let lost = lost.iter().map(|(index, entry)| (index.0, entry.term.0));
     assert_eq!(Vec::from_iter(lost), [(2, 1), (3, 1)]);
 
     tab.run_for(100);
-    assert!(headline(&tab).contains("overwrites"));
+    assert!(headline(&tab).contains("overwrite"));
     assert_eq!(mark(&tab), "");
 }
 

@@ -549,7 +549,7 @@ fn replies_that_arrive_together_are_one_step() {
     session.act(Act::Do(Verb::Heal(None))).unwrap();
 
     let mut stops = Vec::new();
-    while !headline(&session).contains("overwrites") && stops.len() < 10 {
+    while !headline(&session).contains("overwrite") && stops.len() < 10 {
         session.act(Act::Step).unwrap();
         while session.is_playing() {
             session.tick(0.05);

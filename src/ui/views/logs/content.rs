@@ -16,6 +16,7 @@ use super::entry::ShownCommand;
 use super::remarks::RowRemark;
 use super::repair::TableRepair;
 use super::texts::LogsTexts;
+use super::verdict::TableVerdicts;
 
 /// Under a load, every cell changes all the time, so each further column costs time in every frame.
 const LOAD_COLUMNS_MAX: usize = 7;
@@ -119,6 +120,8 @@ pub(crate) struct TableContent {
     pub column: Option<BesideColumn>,
     /// `None` if the table has no line under its logs.
     pub under: Option<UnderLogs>,
+    /// `None` if the rows never have verdicts.
+    pub verdicts: Option<TableVerdicts>,
     pub commit_note: Option<TableNote>,
     /// The line that stands for the rows that are left out.
     pub folded_rows: Option<String>,
@@ -198,6 +201,7 @@ impl TableContent {
             beside: None,
             column: None,
             under: None,
+            verdicts: None,
             commit_note: None,
             folded_rows: None,
         }
@@ -245,6 +249,7 @@ impl TableContent {
             opened,
             picked: [&self.indices.wanted[..], &self.indices.pointed].concat(),
             named: &self.commands.named,
+            verdicts: self.verdicts.as_ref().map(TableVerdicts::needs),
             keeps_commands: self.commands.are_kept,
             command_width: &self.commands.width,
             widest_form: EntryForm::OneLine,

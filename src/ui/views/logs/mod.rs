@@ -14,6 +14,7 @@ pub(crate) mod table;
 pub(crate) mod texts;
 mod timers;
 mod variables;
+mod verdict;
 
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
@@ -36,8 +37,8 @@ use flotilla_app::session::view::{
     Banks, CommandWords, CommitNote, EntryForm, FeaturedEntries, LogView, RowTerms, SMALL_LETTER,
     Spotlight, TablePlay, VariableColumn, VariableValue,
 };
-use flotilla_decision::{DecisionMark, LogRepair, RepairStep};
-use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Term};
+use flotilla_decision::{DecisionMark, HopVerdicts, LogRepair, RepairStep, RowVerdict};
+use flotilla_raft::{Entry, Log, LogIndex, NodeId, NodeSet, Payload, Term};
 use flotilla_simulator::check::Suspects;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts, Variable};
 use flotilla_simulator::sim::first_copy;
@@ -54,6 +55,7 @@ use texts::LogsTexts;
 pub(crate) use timers::TimersContent;
 use variables::VariableCells;
 pub(crate) use variables::with_older_value;
+use verdict::TableVerdicts;
 use yew::prelude::*;
 
 use crate::ui::widgets::hooks::{use_is_twin, use_server_names};
@@ -92,6 +94,8 @@ pub(crate) struct LogsProps {
     pub(crate) decision: Option<DecisionMark>,
     /// The AppendEntries of that decision, if it stands above the follower's row.
     pub(crate) repair: Option<LogRepair>,
+    /// `None` where the rows have no room for verdicts.
+    pub(crate) verdicts: Option<HopVerdicts>,
     /// `false` if no decision can appear, so that its line needs no room.
     pub(crate) has_decisions: bool,
     /// `true` if the line under the logs explains the entries, while it has nothing else to say.
@@ -103,6 +107,8 @@ pub(crate) struct LogsProps {
     /// A button that takes the whole line.
     pub(crate) remedy: Option<Html>,
     pub(crate) on_why: Option<Callback<MouseEvent>>,
+    /// Takes the event of a verdict.
+    pub(crate) on_verdict: Option<Callback<u64>>,
     /// The groups between which rivers run.
     pub(crate) groups: Rc<[NodeSet]>,
     pub(crate) previews_cut: bool,
@@ -133,6 +139,24 @@ pub(crate) struct LogsProps {
 }
 
 impl LogsProps {
+    fn verdict(&self, server: NodeId) -> Option<&RowVerdict> {
+        self.verdicts.as_ref()?.of_server(server)
+    }
+
+    /// The former log of each server whose verdict has deleted entries, and the first of these.
+    fn deletions(&self) -> impl Iterator<Item = (&Log<SharedCommand>, LogIndex)> {
+        let verdicts = self.verdicts.iter().flat_map(|verdicts| &verdicts.rows);
+        verdicts.filter_map(|verdict| match &verdict.repair.as_ref()?.step {
+            RepairStep::Deletion { former, first, .. } => Some((former, *first)),
+            RepairStep::Match | RepairStep::Rejection | RepairStep::NextTry { .. } => None,
+        })
+    }
+
+    /// `true` if a row of its own has the entries that this server has deleted.
+    fn has_row_of_deleted(&self, server: NodeId) -> bool {
+        self.repair.is_some() || self.verdict(server).is_some_and(RowVerdict::deletes)
+    }
+
     fn beside_content(&self) -> Option<&BesideContent> {
         self.beside.as_ref()?.content.as_ref()
     }
@@ -204,8 +228,11 @@ fn commands_at(
 }
 
 fn command_width(props: &LogsProps, index: LogIndex, form: EntryForm, texts: LogsTexts) -> f64 {
-    let lost =
-        lost_at(props, index).and_then(|entry| Some((entry::words(index, entry)?, entry.term)));
+    let deletions = props.deletions().filter(|&(_, first)| first <= index);
+    let lost = deletions
+        .filter_map(|(former, _)| former.get(index))
+        .chain(lost_at(props, index))
+        .filter_map(|entry| Some((entry::words(index, entry)?, entry.term)));
     commands_at(&props.logs, index, texts)
         .chain(lost)
         .map(|(words, term)| words.width(term, form))
@@ -280,6 +307,10 @@ impl ServerLogs {
             beside: props.beside.clone(),
             column: props.beside_content().map(|content| self.column(content)),
             under: self.under_logs(),
+            verdicts: props
+                .verdicts
+                .as_ref()
+                .map(|verdicts| self.verdicts(verdicts)),
             commit_note: props
                 .commit_note
                 .as_ref()
@@ -322,6 +353,7 @@ impl ServerLogs {
                 indices.push(rejected.0);
             }
         }
+        indices.extend(self.props.deletions().map(|(_, first)| first.0));
         indices.extend(&self.props.featured.named);
         indices
     }
@@ -402,16 +434,31 @@ impl ServerLogs {
         }
     }
 
+    fn verdicts(&self, verdicts: &HopVerdicts) -> TableVerdicts {
+        let on_why = self.props.on_verdict.clone();
+        let key_of = |server| self.position(server);
+        TableVerdicts::new(verdicts, key_of, &self.names, on_why, self.texts.lang())
+    }
+
+    /// A decision that is one of the verdicts leaves the frames to them, and in a repair of several logs the line too.
     fn decision(&self, mark: &DecisionMark) -> TableDecision {
         let lang = self.texts.lang();
+        let verdicts = self.props.verdicts.as_ref();
+        let verdicts = verdicts.filter(|verdicts| verdicts.include(mark));
+        let caption = verdicts.filter(|_| self.props.repair.is_none());
+        let words = caption.and_then(|verdicts| verdicts.caption(lang));
+
         let spots = mark
             .spots
             .iter()
+            .filter(|spot| verdicts.is_none() || spot.index.is_none() && words.is_none())
             .map(|spot| (self.position(spot.server), spot.index.map(|index| index.0)));
         let decision = TableDecision {
             spots: spots.collect(),
             on_why: self.props.on_why.clone(),
-            words: self.names.in_sentence(&mark.say(lang), lang),
+            words: self
+                .names
+                .in_sentence(&words.unwrap_or_else(|| mark.say(lang)), lang),
             overwritten: self.overwritten(mark),
             repair: None,
         };
@@ -423,7 +470,6 @@ impl ServerLogs {
         let follower = self.position(repair.follower);
         TableDecision {
             spots: vec![(follower, Some(repair.prev_log_index.0))],
-            overwritten: Html::default(),
             repair: Some(TableRepair {
                 repair: repair.clone(),
                 follower,
@@ -440,7 +486,10 @@ impl ServerLogs {
             .lost
             .iter()
             .filter(|(index, _)| *index <= log.last_index());
-        let Some((index, first)) = replaced.next() else {
+        let first = replaced
+            .next()
+            .filter(|_| !self.props.has_row_of_deleted(mark.server));
+        let Some((index, first)) = first else {
             return Html::default();
         };
 
@@ -511,7 +560,16 @@ impl ServerLogs {
             .map(|(index, _)| index.0);
         let repair = self.props.repair.iter();
         let sent = repair.map(|repair| repair.prev_log_index.0 + repair.entries.len() as u64);
-        let last = ends.chain(next_indices).chain(lost).chain(sent).max();
+        let deleted = self
+            .props
+            .deletions()
+            .map(|(former, _)| former.last_index().0);
+        let last = ends
+            .chain(next_indices)
+            .chain(lost)
+            .chain(sent)
+            .chain(deleted)
+            .max();
         first.unwrap_or(0).max(1)..=last.unwrap_or(0)
     }
 
@@ -731,7 +789,8 @@ impl ServerLogs {
             .as_ref()
             .and_then(|mark| mark.lost_at(log.id, index));
         // The line about the decision shows an entry whose place is taken.
-        let lost = lost.filter(|_| index > log.log.last_index() && self.props.repair.is_none());
+        let lost =
+            lost.filter(|_| index > log.log.last_index() && !self.props.has_row_of_deleted(log.id));
         let lost = lost.map(|lost| entry::lost_entry(index, lost, room));
         html! { <>{ self.entry(log, index, room) }{ lost }</> }
     }

@@ -1,5 +1,5 @@
-//! A step of a repair in the table: the AppendEntries stands above the follower's row, in the same columns. Frames join
-//! the terms that the follower has compared.
+//! The rows that a repair adds to the table. Beside an answer, the AppendEntries stands above the follower's row, and
+//! frames join the terms that the follower has compared. Otherwise only the deleted entries stand under that row.
 
 use std::cmp::Ordering;
 
@@ -19,6 +19,8 @@ use super::texts::{EntryState, LogsTexts};
 /// The height of the line that names the message, and of the one with the signs. `logs/repair.css` has the same.
 const CAPTION: f64 = 18.0;
 const SIGNS: f64 = 15.0;
+/// The height of a row of deleted entries, unless entries have several lines.
+const DELETED: f64 = 18.0;
 /// The width of the heading of the message's row.
 const NAME: f64 = 50.0;
 const PREV_LOG_TERM: &str = "prevLogTerm";
@@ -32,6 +34,7 @@ catalogue! {
         message(leader: &str): "{leader} sent" as "row";
         /// The heading of the row with the follower's log before a deletion. At most 8 letters with the name.
         before(follower: &str): "{follower} had" as "row";
+        /// Also the heading of a row with deleted entries. At most 8 letters.
         deleted: "deleted" as "entries";
         /// The next three follow the sign "=" or "≠".
         equal_terms: "equal terms";
@@ -53,7 +56,7 @@ impl TableRepair {
     pub(super) const fn size(&self) -> (usize, f64) {
         let rows = match self.repair.step {
             RepairStep::Deletion { .. } => 2,
-            RepairStep::Rejection | RepairStep::NextTry { .. } => 1,
+            RepairStep::Match | RepairStep::Rejection | RepairStep::NextTry { .. } => 1,
         };
         (rows, CAPTION + SIGNS)
     }
@@ -135,7 +138,7 @@ impl RepairRows<'_> {
                 // No entry travels here, so the number has no chip.
                 return html! { <td class="repair-previous" title={PREV_LOG_TERM}>{ repair.prev_log_term.0 }</td> };
             }
-            self.cell(
+            self.cells().cell(
                 column,
                 &terms,
                 |index| repair.entry(index),
@@ -162,7 +165,9 @@ impl RepairRows<'_> {
                 let words = RepairTexts::new(self.lang).moved_back(rejected);
                 (self.arrow(rejected), Some(words))
             }
-            RepairStep::Rejection | RepairStep::Deletion { .. } => self.comparisons(),
+            RepairStep::Match | RepairStep::Rejection | RepairStep::Deletion { .. } => {
+                self.comparisons()
+            }
         };
         html! {
             <tr key="repair signs" class="repair repair-signs">
@@ -234,7 +239,7 @@ impl RepairRows<'_> {
 
         let cells = Vec::from_iter(columns.map(|column| {
             let is_deleted = *column.indices.end() >= first.0;
-            self.cell(
+            self.cells().cell(
                 column,
                 &terms,
                 |index| former.get(index),
@@ -246,7 +251,64 @@ impl RepairRows<'_> {
             <tr key="repair former" class="repair repair-former">
                 <th scope="row" class="log-name">{ texts.before(&self.table.names[1]) }</th>
                 <>{ for cells.iter().cloned() }</>
-                { self.rest(cells.len(), Some(texts.deleted())) }
+                { self.rest(cells.len(), None) }
+            </tr>
+        })
+    }
+
+    const fn cells(&self) -> RepairCells<'_> {
+        RepairCells {
+            measures: self.measures,
+            lang: self.lang,
+        }
+    }
+}
+
+/// Draws entries that are in no log at present.
+pub(super) struct RepairCells<'a> {
+    pub measures: &'a TableLayout,
+    pub lang: Lang,
+}
+
+impl RepairCells<'_> {
+    /// The number of whole rows that so many rows of deleted entries take, or else their height.
+    pub fn size_of_deleted(&self, count: usize) -> (usize, f64) {
+        if self.measures.form.is_stacked() {
+            (count, 0.0)
+        } else {
+            (0, DELETED * count as f64)
+        }
+    }
+
+    /// The entries that a follower has deleted, struck out. A frame may pass through their row.
+    pub fn deleted_row(
+        &self,
+        repair: &LogRepair,
+        name: &str,
+        is_framed: impl Fn(&TableColumn) -> bool,
+        notes: usize,
+    ) -> Option<Html> {
+        let RepairStep::Deletion { former, first, .. } = &repair.step else {
+            return None;
+        };
+        let terms = former.iter_from(*first).map(|(_, entry)| entry.term);
+        let terms = RowTerms::Typed(first.0, terms.collect());
+        let entry_at = |index| former.get(index).filter(|_| index >= *first);
+
+        let cell = |column: &TableColumn| {
+            if is_framed(column) && terms.within(&column.indices).is_none() {
+                return html! { <td><i class="verdict-frame joins-above joins-below" /></td> };
+            }
+            self.cell(column, &terms, entry_at, LogIndex::ZERO, true)
+        };
+        let span = notes + 1;
+        Some(html! {
+            <tr key={format!("deleted {}", repair.follower)} class="deleted-row">
+                <th scope="row" class="log-name">
+                    <span class="visually-hidden">{ name }{ " " }</span>{ RepairTexts::new(self.lang).deleted() }
+                </th>
+                <>{ for self.measures.columns.iter().map(cell) }</>
+                <td key={format!("{span} rest")} colspan={span.to_string()} />
             </tr>
         })
     }

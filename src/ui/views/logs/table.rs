@@ -13,7 +13,7 @@ use flotilla_app::session::view::{
 };
 use flotilla_app::typed_number::read_whole;
 use flotilla_raft::Term;
-use flotilla_text::i18n::{labelled, width_in_letters};
+use flotilla_text::i18n::{Lang, labelled, width_in_letters};
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -26,8 +26,9 @@ use super::content::{CommandRoom, TableContent, TableRow, snapshot_width};
 use super::decision::TableDecision;
 use super::entry::{fold_mark, snapshot_mark};
 use super::remarks::{self, RowRemark, WIDE_REMARK};
-use super::repair::{RepairRows, TableRepair};
+use super::repair::{RepairCells, RepairRows, TableRepair};
 use super::texts::LogsTexts;
+use super::verdict::{TableVerdicts, VerdictRoom};
 use crate::ui::widgets::arrows::move_focus_in_table;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::form::read_field;
@@ -80,7 +81,23 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
         measures.show_only_beside();
     }
     let repair = content.repair().filter(|_| !measures.columns.is_empty());
-    if let Some((rows, lines)) = repair.map(TableRepair::size) {
+    let verdicts = content
+        .verdicts
+        .as_ref()
+        .filter(|_| !measures.columns.is_empty());
+    let (rows, lines) = match (repair, verdicts) {
+        (Some(repair), _) => repair.size(),
+        (None, Some(verdicts)) => {
+            let cells = RepairCells {
+                measures: &measures,
+                lang,
+            };
+            let (rows, lines) = cells.size_of_deleted(verdicts.deletions());
+            (rows, lines + verdicts.height_of_earlier())
+        }
+        (None, None) => (0, 0.0),
+    };
+    if rows > 0 || lines > 0.0 {
         measures.insert(rows, lines);
     }
     use_effect_with(
@@ -146,6 +163,9 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     );
     let table = FoldedTable {
         content,
+        verdicts,
+        verdict_room: verdicts
+            .and_then(|verdicts| verdict_room(verdicts, content, &measures, lang)),
         cells,
         title_room,
         opened: middle_opened,
@@ -164,7 +184,7 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
                     { table.commit_note().map(TableNote::caption) }
                     { table.widths() }
                     <thead>{ table.title() }{ table.groups() }{ table.headings() }</thead>
-                    <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain(table.repair_above(row)).chain([table.row(row)])).chain(table.folded_rows()) }</tbody>
+                    <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain(table.repair_above(row)).chain(table.earlier_above(row)).chain([table.row(row)]).chain(table.deleted_below(row))).chain(table.folded_rows()) }</tbody>
                 </table>
                 { table.under_logs(style) }
             </div>
@@ -224,6 +244,25 @@ fn show_follower(root: &NodeRef) -> Option<()> {
     Some(())
 }
 
+/// The width after the longest log. `None` if it is too narrow for verdicts.
+fn verdict_room(
+    verdicts: &TableVerdicts,
+    content: &TableContent,
+    measures: &TableLayout,
+    lang: Lang,
+) -> Option<VerdictRoom> {
+    let columns = columns_reached(&measures.columns, *content.span.end());
+    let (logs, free) = measures.columns.split_at(columns);
+    let width = measures.rest + total_width(free);
+    Some(VerdictRoom {
+        columns,
+        logs_width: total_width(logs),
+        width,
+        height: measures.row,
+        parts: verdicts.fitting_parts(width, measures.row, lang)?,
+    })
+}
+
 /// The number of columns that end at `index` or before it.
 fn columns_up_to(columns: &[TableColumn], index: u64) -> usize {
     columns.partition_point(|column| *column.indices.end() <= index)
@@ -258,6 +297,9 @@ fn bank_points(y: f64, amplitude: f64) -> Vec<String> {
 struct FoldedTable<'a> {
     content: &'a TableContent,
     measures: TableLayout,
+    /// `None` also if the table shows no entries.
+    verdicts: Option<&'a TableVerdicts>,
+    verdict_room: Option<VerdictRoom>,
     /// Empty unless a column stands beside the logs.
     cells: BesideCells,
     /// The width in the line of the title between the names and the tabs.
@@ -457,7 +499,8 @@ impl FoldedTable<'_> {
     /// The most important of the remarks whose rows have no room.
     fn displaced_remarks(&self, count_max: usize) -> Option<Html> {
         let rows = self.content.rows.iter().filter(|_| !self.has_no_entries());
-        let displaced = rows.filter(|row| self.fitting_remark(row).is_none());
+        let displaced =
+            rows.filter(|row| self.fitting_remark(row).is_none() || self.verdict(row).is_some());
         let remarks = displaced.filter_map(|row| row.remark.as_ref());
         remarks::displaced(remarks, count_max, self.texts.lang())
     }
@@ -575,6 +618,60 @@ impl FoldedTable<'_> {
         rows.all()
     }
 
+    /// The verdicts whose frames and deleted entries are drawn. A message above a row has its own.
+    fn framing_verdicts(&self) -> Option<&TableVerdicts> {
+        self.verdicts.filter(|_| self.repair().is_none())
+    }
+
+    /// The keys of the rows above and below this one, unless a river or an earlier verdict lies between.
+    fn neighbours(&self, row: &TableRow) -> [Option<usize>; 2] {
+        let mut pairs = self.content.rows.array_windows().filter(|[_, lower]| {
+            !lower.has_river
+                && !self
+                    .verdicts
+                    .is_some_and(|verdicts| verdicts.has_earlier(lower.key))
+        });
+        let above = pairs.clone().find(|[_, lower]| lower.key == row.key);
+        let below = pairs.find(|[upper, _]| upper.key == row.key);
+        [
+            above.map(|[upper, _]| upper.key),
+            below.map(|[_, lower]| lower.key),
+        ]
+    }
+
+    fn frame(&self, row: &TableRow, column: &TableColumn) -> Option<Html> {
+        let verdicts = self
+            .framing_verdicts()
+            .filter(|verdicts| verdicts.involve(row.key))?;
+        verdicts.frame(row, self.neighbours(row), column, self.texts.lang())
+    }
+
+    fn earlier_above(&self, row: &TableRow) -> Option<Html> {
+        // The names and the remarks have a column each.
+        let columns = self.columns().len() + self.notes().count() + 2;
+        self.framing_verdicts()?
+            .earlier_row(row.key, columns, self.texts.lang())
+    }
+
+    fn deleted_below(&self, row: &TableRow) -> Option<Html> {
+        let verdicts = self.framing_verdicts()?;
+        let (repair, name) = verdicts.deletion(row.key)?;
+        let [_, below] = self.neighbours(row);
+        let is_framed = |column: &TableColumn| verdicts.joins([Some(row.key), below], column);
+
+        let cells = RepairCells {
+            measures: &self.measures,
+            lang: self.texts.lang(),
+        };
+        cells.deleted_row(repair, name, is_framed, self.notes().count())
+    }
+
+    /// The row's verdict, or the leader's question. It takes the place of a remark.
+    fn verdict(&self, row: &TableRow) -> Option<Html> {
+        self.verdicts?
+            .after_log(row.key, self.verdict_room?, self.texts.lang())
+    }
+
     fn row(&self, row: &TableRow) -> Html {
         let (last, term) = row.terms.snapshot();
         let covered = columns_up_to(self.columns(), last.0);
@@ -582,7 +679,18 @@ impl FoldedTable<'_> {
             self.snapshot_words(row, last.0, total_width(&self.columns()[..covered]));
 
         let framed = self.framed_cell(row);
-        let end = self.first_free_column(row);
+        let verdict = self.verdict(row);
+        let end = match (&verdict, self.verdict_room) {
+            (Some(_), Some(room)) => room.columns,
+            _ => self.first_free_column(row),
+        };
+        let is_involved = framed.is_some()
+            || self
+                .verdicts
+                .is_some_and(|verdicts| verdicts.involve(row.key));
+        let is_chosen = self
+            .verdicts
+            .is_some_and(|verdicts| verdicts.is_chosen(row.key));
         // The rows of a repair draw their own frames around entries.
         let has_frame = |cell| framed == Some(cell) && (cell == 0 || self.repair().is_none());
         let mark = |cell| has_frame(cell).then(|| html! { <i class="decision-spot" /> });
@@ -590,7 +698,8 @@ impl FoldedTable<'_> {
             row.is_receded.then_some("is-receded"),
             row.is_unseen.then_some("is-unseen"),
             row.is_in_water.then_some("is-in-water"),
-            (self.decision().is_some() && framed.is_none()).then_some("is-bystander")
+            is_chosen.then_some("is-chosen"),
+            (self.decision().is_some() && !is_involved).then_some("is-bystander")
         );
 
         html! {
@@ -604,7 +713,7 @@ impl FoldedTable<'_> {
                     </td>
                 }
                 <>{ for (covered..end).map(|position| self.cell(row, position, mark(position + 1))) }</>
-                { self.rest(row, end) }
+                { self.rest(row, end, verdict) }
                 { row.notes.clone() }
                 { self.cells.rows.get(row.key).cloned() }
             </tr>
@@ -635,7 +744,11 @@ impl FoldedTable<'_> {
         let Some(remark) = &row.remark else {
             return self.columns().len();
         };
-        columns_reached(self.columns(), remark.after).max(self.framed_cell(row).unwrap_or(0))
+        let framed = self
+            .verdicts
+            .and_then(|verdicts| verdicts.last_framed(row.key));
+        columns_reached(self.columns(), remark.after.max(framed.unwrap_or(0)))
+            .max(self.framed_cell(row).unwrap_or(0))
     }
 
     /// The width from a column to the end of the logs.
@@ -649,7 +762,7 @@ impl FoldedTable<'_> {
     }
 
     /// One cell for the columns from `first` on, and for the free width after them.
-    fn rest(&self, row: &TableRow, first: usize) -> Html {
+    fn rest(&self, row: &TableRow, first: usize, verdict: Option<Html>) -> Html {
         let free = self.columns().len() - first;
         let width = self.free_width(first);
         let class = classes!(
@@ -658,14 +771,20 @@ impl FoldedTable<'_> {
             (width >= WIDE_REMARK).then_some("is-wide")
         );
 
-        let remark = self.fitting_remark(row).map(|row| row.remark.words.clone());
-        html! { <td key={free} {class} colspan={(free + 1).to_string()}>{ self.way(row) }{ remark }</td> }
+        let words = verdict.unwrap_or_else(|| {
+            let remark = self.fitting_remark(row).map(|row| row.remark.words.clone());
+            html! { <>{ self.way(row) }{ remark }</> }
+        });
+        html! { <td key={free} {class} colspan={(free + 1).to_string()}>{ words }</td> }
     }
 
     /// The part of the arrow from a log to its store that runs through an empty cell.
     fn way(&self, row: &TableRow) -> Option<Html> {
-        let has_arrow =
-            self.cells.arrows.contains(&row.key) && self.content.note_headings.is_empty();
+        let has_arrow = self.cells.arrows.contains(&row.key)
+            && self.content.note_headings.is_empty()
+            && !self
+                .verdicts
+                .is_some_and(|verdicts| verdicts.involve(row.key));
         has_arrow.then(|| html! { <i class="store-way" /> })
     }
 
@@ -698,6 +817,8 @@ impl FoldedTable<'_> {
             declared_line(row.declared, column)
         };
 
+        let frame = self.frame(row, whole);
+
         if !whole.is_fold() {
             let key = if has_entry {
                 Key::from(first)
@@ -710,10 +831,10 @@ impl FoldedTable<'_> {
                 width: whole.width,
                 is_tight: whole.kind == ColumnKind::Tight,
             };
-            return html! { <td {key} {class} {style}>{ line }{ mark }{ (self.content.entry)(row.key, first, room) }</td> };
+            return html! { <td {key} {class} {style}>{ line }{ frame }{ mark }{ (self.content.entry)(row.key, first, room) }</td> };
         }
 
-        html! { <td key={position_key} {class} onclick={self.opener(column)}>{ line }{ mark }{ self.fold(row, whole) }</td> }
+        html! { <td key={position_key} {class} onclick={self.opener(column)}>{ line }{ frame }{ mark }{ self.fold(row, whole) }</td> }
     }
 
     /// The mark for the row's entries in a folded column, if it has any.

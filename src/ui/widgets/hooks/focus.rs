@@ -28,6 +28,7 @@ pub(crate) fn why_button_id(button: WhyButton) -> String {
         WhyButton::Headline => "ask-why".to_owned(),
         WhyButton::Twin => "ask-why-twin".to_owned(),
         WhyButton::Row(number) => format!("ask-why-{number}"),
+        WhyButton::Verdict(event) => format!("ask-why-verdict-{event}"),
     }
 }
 

@@ -16,7 +16,7 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{Evidence, MomentKey, TimeView, View};
 use flotilla_app::session::{RunView, Session};
 use flotilla_app::settings::prepared_settings;
-use flotilla_decision::LogRepair;
+use flotilla_decision::{HopVerdicts, LogRepair};
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
@@ -268,13 +268,29 @@ impl RunContext {
         self.step_count() < 3
     }
 
-    /// The step of a repair at which time stands. Only the lab and a presentation have room for its message.
+    /// Only the lab and a presentation have room for verdicts and messages in the logs.
+    fn has_room_in_logs(&self) -> bool {
+        self.has_tools() || self.screen == Screen::Present
+    }
+
+    /// `None` where the rows never have verdicts.
+    pub(super) fn verdicts(&self) -> Option<HopVerdicts> {
+        (self.has_room_in_logs() && !self.run.is_trace).then(|| self.session.verdicts())
+    }
+
+    /// The step of a repair at which time stands. The logs tell its message, so the ring need not.
     pub(super) fn repair(&self) -> Option<LogRepair> {
-        let has_room = self.has_tools() || self.screen == Screen::Present;
-        if !has_room || self.run.playing {
+        if !self.has_room_in_logs() || self.run.playing {
             return None;
         }
-        self.session.decision_mark()?.repair
+        self.session.compared_message()
+    }
+
+    /// The same while an answer is open. Its message then stands above the follower's row.
+    pub(super) fn explained_repair(&self) -> Option<LogRepair> {
+        let shows_tab = self.has_tools() && self.arrangement.details.tab.as_deref() == Some(WHY);
+        self.repair()
+            .filter(|_| shows_tab || self.app.state().has_floating_answer())
     }
 
     pub(crate) fn menus(&self) -> Menus {

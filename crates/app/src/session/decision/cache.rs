@@ -51,15 +51,19 @@ impl DecisionCache {
         let last = last.min(event + REACH);
         self.0
             .retain(|known| Arc::ptr_eq(known.start.script(), timeline.run().script()));
+        // The playhead's stretch changes with every event, and must not push out that of the headline.
+        let is_same = |known: &DecidedStretch| (known.first, known.last) == (first, last);
+        if let Some(position) = self.0.iter().position(is_same) {
+            self.0.make_contiguous()[..=position].rotate_right(1);
+            return self.0[0].decisions.clone();
+        }
+
         let overlapping = self
             .0
             .iter()
             .filter(|known| known.first <= first && (first..=last).contains(&known.last));
         let (mut decisions, start) = match overlapping.max_by_key(|known| (known.last, known.first))
         {
-            Some(known) if (known.first, known.last) == (first, last) => {
-                return known.decisions.clone();
-            }
             Some(known) => (
                 known.decisions.to_vec(),
                 known.start.clone().at_event(known.last),

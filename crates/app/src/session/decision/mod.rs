@@ -1,4 +1,4 @@
-//! The decision that the user has pinned or clicked, and the state of *Let me decide*.
+//! The event or the decision that the user has singled out, and the state of *Let me decide*.
 //!
 //! The module `why` chooses the decision that the page shows, because that also depends on the headline.
 
@@ -41,6 +41,8 @@ pub(crate) struct Deciding {
     asks: bool,
     pinned: Option<PinnedDecision>,
     clicked: Option<ClickedEvent>,
+    /// Present if the user's last move in time went to an event, and not to a stop or a time.
+    went_to_event: Option<ScriptKey>,
     undelivered: Option<(ScriptKey, u64)>,
     cache: DecisionCache,
 }
@@ -89,6 +91,25 @@ impl Deciding {
                 && !playback.player.is_moving()
                 && !playback.timeline().is_resting()
         })
+    }
+
+    pub(crate) fn note_move(&mut self, goes_to_event: bool, playback: &Playback) {
+        self.went_to_event = goes_to_event.then(|| ScriptKey::of(playback.timeline()));
+    }
+
+    /// `true` if the page shows only the last event. The last event of a hop has the same moment as its stop of *Step*,
+    /// so only the way there tells the two apart.
+    pub(crate) fn shows_single_event(&self, playback: &Playback) -> bool {
+        self.went_to_event == Some(ScriptKey::of(playback.timeline()))
+            && !playback.player.is_moving()
+            && !playback.timeline().is_resting()
+    }
+
+    /// Returns from a decision that the user has chosen among those of a hop. A question and a clicked event stay.
+    pub(crate) fn leave_choice(&mut self, playback: &Playback) {
+        if !self.asks && self.clicked(playback).is_none() {
+            self.pinned = None;
+        }
     }
 
     pub(crate) fn pinned_decision(&self, playback: &Playback) -> Option<Rc<Decision>> {

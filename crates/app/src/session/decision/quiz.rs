@@ -28,10 +28,8 @@ impl Deciding {
             return None;
         }
 
-        let last = self.pinned(playback).map(|pinned| &pinned.decision);
-        let decision = stops::coming_decisions(playback.run().clone()).find(|decision| {
-            Quiz::of(decision).is_some() && !last.is_some_and(|last| Quiz::repeats(decision, last))
-        })?;
+        let mut coming = stops::coming_decisions(playback.run().clone());
+        let decision = coming.find(|decision| Quiz::of(decision).is_some())?;
         let before = Moment {
             tick: decision.tick - 1,
             at: decision.at,

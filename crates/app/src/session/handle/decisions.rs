@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use flotilla_decision::{Decision, DecisionMark};
+use flotilla_decision::{Decision, DecisionMark, HopVerdicts, LogRepair, RepairStep};
 use flotilla_explain::narration::Narration;
 use flotilla_raft::NodeSet;
 
@@ -10,6 +10,7 @@ use super::Session;
 use crate::session::act::{AskedQuestion, WhyAct};
 use crate::session::decision::{DecisionView, can_ask};
 use crate::session::view::Evidence;
+use crate::session::why::shown_verdicts::shown_verdicts;
 
 impl Session {
     pub fn decision_view(&self) -> DecisionView {
@@ -26,6 +27,21 @@ impl Session {
             .deciding
             .note_mark(mark.as_ref().map(|mark| mark.server));
         mark
+    }
+
+    /// The verdicts in the rows of the logs.
+    pub fn verdicts(&self) -> HopVerdicts {
+        let shown = &mut *self.shown_mut();
+        shown_verdicts(&shown.playback, &mut shown.deciding)
+    }
+
+    /// The AppendEntries that an open answer sets above the follower's row. An ordinary write has none, unless the user
+    /// has chosen its verdict.
+    pub fn compared_message(&self) -> Option<LogRepair> {
+        let repair = self.decision_mark()?.repair?;
+        let verdicts = self.verdicts();
+        (repair.step != RepairStep::Match || verdicts.is_repair || verdicts.chosen.is_some())
+            .then_some(repair)
     }
 
     /// What the open answer is about: the selection, the question that the user has asked, or else that of the headline.
@@ -72,6 +88,13 @@ impl Session {
     pub(crate) fn question_of_mark(&self) -> Option<AskedQuestion> {
         self.question_of_caption()
             .or_else(|| AskedQuestion::of(&self.view().narration))
+    }
+
+    /// The question about a verdict that a later one has replaced. The logs have changed since, so its answer goes back in time.
+    pub(crate) fn question_of_earlier_verdict(&self, event: u64) -> Option<AskedQuestion> {
+        let earlier = self.verdicts().earlier;
+        earlier.iter().find(|verdict| verdict.event == event)?;
+        question_about(&*self.decision_at(event)?)
     }
 
     /// The decision in a past event, such as the arrival of a message.

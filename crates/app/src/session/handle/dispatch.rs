@@ -148,6 +148,7 @@ impl SessionState {
         self.shown.timers.prepare_for(&act);
         self.shown.playback.presenting.follow_act(&act);
         self.end_excursion(&act);
+        self.note_move(&act);
 
         let kind = act.kind();
         let before = vitals(self.shown.playback.run().world());
@@ -156,6 +157,17 @@ impl SessionState {
             viewpoint.follow_act(kind, &before, self.shown.playback.run().world());
         }
         Ok(())
+    }
+
+    fn note_move(&mut self, act: &Act) {
+        let shown = &mut self.shown;
+        if !matches!(act.kind(), ActKind::Preference | ActKind::Other) {
+            let goes_to_event = matches!(
+                act,
+                Act::NextEvent | Act::PreviousEvent | Act::SeekEvent(_) | Act::Find { .. }
+            );
+            shown.deciding.note_move(goes_to_event, &shown.playback);
+        }
     }
 
     /// *Why?* may show a past moment. A move in time goes on from there, but an action must not start a branch by accident.
@@ -309,14 +321,8 @@ impl SessionState {
             let open = &mut *twin.open();
             open.asking.act(WhyAct::Close, &mut open.playback);
             shown.asking.act(act, &mut shown.playback);
-        } else if shown.playback.is_unguided() {
-            shown
-                .asking
-                .act_and_pause(act, &mut shown.playback, |playback| {
-                    shown.teller.headline(playback, &mut shown.deciding)
-                });
         } else {
-            shown.asking.act(act, &mut shown.playback);
+            shown.ask(act);
         }
     }
 

@@ -43,6 +43,7 @@ impl PicturedLogs<'_> {
             opened: None,
             picked: self.picked,
             named: self.named,
+            verdicts: None,
             keeps_commands: self.keeps_commands,
             command_width: &|index, _| (self.command_width)(index) / scale,
             widest_form: EntryForm::OneLine,

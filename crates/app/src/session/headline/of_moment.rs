@@ -1,13 +1,16 @@
-//! The headline of a moment. It does not depend on the way in which the playhead came there.
+//! The headline of a moment.
 //!
-//! Between two events, it is the narrator's last sentence. Right after an event, as at a stop of *Step*, it also tells the
-//! deeds that the narrator passes over. Once that sentence is old, a lab at rest has its resting headline.
+//! Between two events, it is the narrator's last sentence. Right after an event, it also tells the deeds that the narrator
+//! passes over, and a stop of *Step* sums up its hop. If the user has gone to a single event, it tells that event. Once
+//! its sentence is old, a lab at rest has its resting headline.
 
 use std::rc::Rc;
 
-use flotilla_decision::{Decision, told_by};
+use flotilla_decision::{Decision, Deed, DeedVerb, HopVerdicts, told_by};
 use flotilla_explain::Explained;
 use flotilla_explain::narration::{Narration, Situation};
+use flotilla_explain::wording::event_lines;
+use flotilla_raft::MessageKind;
 use flotilla_text::i18n::{Translated, paragraph};
 
 use super::at_rest::{SOON, may_be_told};
@@ -18,6 +21,7 @@ use super::turning_point::told_in;
 use crate::session::controls::StopSource;
 use crate::session::decision::Deciding;
 use crate::session::playback::Playback;
+use crate::session::playback::player::PlayState;
 
 pub(super) fn of_moment(playback: &Playback, deciding: &mut Deciding) -> Narration {
     let headline = of_last_events(playback, deciding);
@@ -28,6 +32,12 @@ pub(super) fn of_moment(playback: &Playback, deciding: &mut Deciding) -> Narrati
     {
         return of_rest(rest, playback.run());
     }
+
+    let headline = if is_of_earlier_stop(&headline, playback, deciding) {
+        of_last_event(headline, playback, deciding)
+    } else {
+        headline
+    };
 
     match DistanceNews::of(&headline, playback.run()) {
         Some(news) => reworded(headline, Translated::new(move |lang| news.say(lang))),
@@ -55,7 +65,19 @@ fn is_old(headline: &Narration, playback: &Playback, deciding: &Deciding) -> boo
     may_rest
         && is_past_its_hop
         && (run.monitor().is_safe() || playback.tells_results())
+        && !deciding.shows_single_event(playback)
         && deciding.clicked(playback).is_none()
+        && deciding.pinned_decision(playback).is_none()
+}
+
+/// `true` if the run stands at the end of a hop about which neither the narrator nor a server has anything to say.
+fn is_of_earlier_stop(headline: &Narration, playback: &Playback, deciding: &Deciding) -> bool {
+    let hops = playback.run().hops();
+    tells_hops(playback)
+        && !playback.player.is_moving()
+        && hops.has_ended(playback.run().world())
+        && headline.event <= hops.began()
+        && playback.run().monitor().is_safe()
         && deciding.pinned_decision(playback).is_none()
 }
 
@@ -68,18 +90,98 @@ fn of_last_events(playback: &Playback, deciding: &mut Deciding) -> Narration {
     }
 
     let headline = playback.run().narration().step_by_step();
-    if playback.controls.stops != StopSource::Hops
-        || playback.card().is_some()
-        || playback.run().world().under_load()
-    {
+    if !tells_hops(playback) {
         return headline;
     }
 
     let recent = deciding.decisions_around(playback.run().world().events(), playback);
-    match untold_decision(&headline, &recent, playback) {
+    let is_single = deciding.shows_single_event(playback);
+    let is_at_stop = !is_single && playback.run().hops().has_ended(playback.run().world());
+    let headline = match untold_decision(&headline, &recent, is_at_stop, playback) {
         Some(decision) => retold(headline, decision, decision.summary()),
         None => headline,
+    };
+
+    if is_single {
+        of_last_event(headline, playback, deciding)
+    } else if is_at_stop && playback.player.state() != PlayState::Playing {
+        summed_up(&headline, &recent, playback).unwrap_or(headline)
+    } else {
+        headline
     }
+}
+
+/// Replaces a headline about an earlier event by the last event's row in the story, its decision, or its line in the
+/// event log.
+fn of_last_event(headline: Narration, playback: &Playback, deciding: &mut Deciding) -> Narration {
+    let world = playback.run().world();
+    if headline.event == world.events() {
+        return headline;
+    }
+
+    let mut rows = playback.run().narration().story.rows().rev();
+    let row = rows.next().filter(|row| row.event == world.events());
+    let (words, question) = if let Some(row) = row
+        && let Some(sentence) = row.sentence().cloned()
+    {
+        (
+            Translated::new(move |lang| sentence.say(lang)),
+            row.question.clone(),
+        )
+    } else if let Some(decision) = deciding.decision_at(world.events(), playback) {
+        (decision.summary(), decision.why_question())
+    } else if let Some(line) = event_lines(world).min_by_key(|line| line.routine) {
+        (Translated::new(move |lang| line.text(lang)), None)
+    } else {
+        return headline;
+    };
+
+    let mut headline = reworded(headline, words);
+    headline.question = question;
+    headline.event = world.events();
+    headline.at = world.now();
+    headline
+}
+
+/// The sentence for all logs that a hop repairs. `None` if the headline leaves no follower out, or has weightier news.
+fn summed_up(
+    headline: &Narration,
+    recent: &[Rc<Decision>],
+    playback: &Playback,
+) -> Option<Narration> {
+    let run = playback.run();
+    let at = |event| recent.iter().find(|decision| decision.event == event);
+    let is_of_hop = |decision: &Decision| decision.hop == run.hops().began();
+    let verdicts = HopVerdicts::of(recent, is_of_hop, run.world());
+    let (words, event) = verdicts.summary()?;
+
+    let told = at(headline.event)?;
+    let named = headline.sentence.servers().unwrap_or_default();
+    let leaves_out = !verdicts.summed_up().difference(named).is_empty();
+    (leaves_out && only_replicates(told) && run.monitor().is_safe()).then_some(retold(
+        headline.clone(),
+        at(event)?,
+        words,
+    ))
+}
+
+/// `true` for a decision on an AppendEntries or its reply, unless a leader commits or steps down in it.
+fn only_replicates(decision: &Decision) -> bool {
+    let kind = decision.message().map(|message| message.kind());
+    let is_weightier =
+        |deed: &Deed| matches!(deed.verb, Some(DeedVerb::Commits | DeedVerb::StepsDown));
+    matches!(
+        kind,
+        Some(MessageKind::AppendEntries | MessageKind::AppendEntriesReply)
+    ) && !decision.deeds.iter().any(is_weightier)
+}
+
+/// `true` if the headline tells each hop and each single event.
+fn tells_hops(playback: &Playback) -> bool {
+    tells_deeds(playback)
+        && playback.controls.stops == StopSource::Hops
+        && playback.card().is_none()
+        && !playback.run().world().under_load()
 }
 
 fn tells_deeds(playback: &Playback) -> bool {
@@ -100,11 +202,11 @@ fn tells_deeds(playback: &Playback) -> bool {
 fn untold_decision<'a>(
     headline: &Narration,
     recent: &'a [Rc<Decision>],
+    is_at_stop: bool,
     playback: &Playback,
 ) -> Option<&'a Rc<Decision>> {
     let world = playback.run().world();
     let hop = playback.run().hops().began();
-    let is_at_stop = playback.run().hops().has_ended(world);
     let is_last = |decision: &Decision| decision.event == world.events();
     let mut of_hop = recent.iter().filter(|decision| decision.hop == hop);
 

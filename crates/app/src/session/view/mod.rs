@@ -71,7 +71,9 @@ pub use scene::{
 };
 pub use sentence_entries::{SentenceEntry, SentencePiece, sentence_pieces};
 pub use steady_table::{SteadyTable, TablePlay};
-pub use table_layout::{BesideNeeds, GUTTER, NARROW_GUTTER, TableLayout, TableNeeds};
+pub use table_layout::{
+    BesideNeeds, GUTTER, NARROW_GUTTER, TableLayout, TableNeeds, VERDICT_SIGN, VerdictNeeds,
+};
 pub use time::{BranchView, Remark, TimeView, UndoTarget};
 pub use timers::{GripView, RunningTimer, TimerRow, TimerState, TimersView};
 

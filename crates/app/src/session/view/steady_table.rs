@@ -50,6 +50,7 @@ struct LogsAndRoom {
     rivers: usize,
     lengths: [f64; 4],
     has_key: bool,
+    has_verdicts: bool,
 }
 
 impl SteadyTable {
@@ -108,12 +109,16 @@ impl LogsAndRoom {
             rivers: needs.rivers,
             lengths: [height, needs.foot, needs.name_width, needs.notes_width],
             has_key: needs.key_line.is_some(),
+            has_verdicts: needs
+                .verdicts
+                .as_ref()
+                .is_some_and(|verdicts| verdicts.are_shown),
         }
     }
 }
 
 impl ShownTable {
-    /// `false` if the layout would cut something, or hide the entry of a turning point or its command.
+    /// `false` if the layout would cut something, fold a framed entry, or hide the entry of a turning point or its command.
     fn serves(&self, needs: &TableNeeds<'_>, play: &TablePlay) -> bool {
         let layout = &self.layout;
         let last = layout.columns.last().map_or(0, |last| *last.indices.end());
@@ -122,6 +127,11 @@ impl ShownTable {
         let beside = layout.beside_width.zip(needs.beside);
 
         *needs.span.end() <= last
+            && needs.signs_width() <= layout.rest
+            && needs
+                .framed()
+                .iter()
+                .all(|&index| layout.kind_at(index) != Some(ColumnKind::Fold))
             && whole.all(|column| {
                 (needs.command_width)(*column.indices.end(), layout.form) <= column.width + 0.01
             })

@@ -36,6 +36,9 @@ const SCALE_MAX: f64 = 2.4;
 /// The width after a log that holds "2 of 5, needs 3", and the least that holds any remark.
 pub const GUTTER: f64 = 104.0;
 pub const NARROW_GUTTER: f64 = 70.0;
+/// The width after the logs that holds a verdict with its reason and its button, and the one that holds only its sign.
+const VERDICT: f64 = 280.0;
+pub const VERDICT_SIGN: f64 = 24.0;
 /// The width of a column with a short command, and that of a tight one, unless the table is compact.
 const COLUMN: f64 = 92.0;
 const TIGHT: f64 = 22.0;
@@ -76,6 +79,8 @@ pub struct TableNeeds<'a> {
     pub picked: Vec<u64>,
     /// The indices that a headline, a decision, a card or a caption names.
     pub named: &'a [u64],
+    /// `None` if the rows of this table never have verdicts.
+    pub verdicts: Option<VerdictNeeds>,
     /// The width of the longest command at an index, or 0 if there is none.
     pub command_width: &'a dyn Fn(u64, EntryForm) -> f64,
     /// `true` if the terms are hidden, so that an entry would say nothing without its command.
@@ -96,6 +101,18 @@ pub struct TableNeeds<'a> {
     pub foot: f64,
     /// The height that the key would add in a line of its own. `None` if the table has no key.
     pub key_line: Option<f64>,
+}
+
+#[derive(Clone, Default)]
+pub struct VerdictNeeds {
+    /// The indices that have a frame. They fold last.
+    pub framed: Vec<u64>,
+    /// `true` if the verdicts tell a repair. Their signs then get room before any entry.
+    pub is_repair: bool,
+    /// `false` while no row has a verdict.
+    pub are_shown: bool,
+    /// The number of low rows that they add, for deleted entries and earlier verdicts.
+    pub added_rows: usize,
 }
 
 /// The widths of the column beside the logs.
@@ -168,12 +185,15 @@ impl TableLayout {
         } else {
             needs.name_width.max(needs.title_width)
         };
-        let room = width / scale - name_width - needs.notes_width;
+        let signs = needs.signs_width();
+        let room = width / scale - name_width - needs.notes_width - signs;
         let wishes = beside.unwrap_or_default();
         let [least, wanted] = needs.beside_widths(wishes, room);
 
         // Any table has room for one entry between two folds.
-        let cells = CellMeasure::new(needs, row, is_compact);
+        let verdicts = needs.verdicts.clone().unwrap_or_default();
+        let squeezed = row_below(taken) * rows / (rows + verdicts.added_rows as f64);
+        let cells = CellMeasure::new(needs, row, squeezed, is_compact);
         let last = *needs.span.end();
         let log_width = (room - least).max(cells.tight + 2.0 * fold_width(&(last..=last)));
         let least_width = |index| cells.least_width(index);
@@ -184,14 +204,18 @@ impl TableLayout {
         let form = cells.form(&columns, columns.spare - (wanted - least));
         needs.add_commands(&mut columns, form);
 
-        let gutter = if needs.is_of_run { GUTTER } else { 0.0 };
-        if wanted > least {
+        let gutter = if needs.is_of_run { GUTTER - signs } else { 0.0 };
+        let words = (needs.verdicts_width() - signs).max(0.0);
+        if wanted > least || words > 0.0 {
             cells.widen_bare(&mut columns, ROOMY.min(row), 0.0);
         }
-        let mut beside_width = least + columns.take_spare(wanted - least, 0.0);
-        cells.loosen(&mut columns, gutter);
-        beside_width += columns.take_spare(wishes.most - beside_width, wishes.leaves);
-        if needs.is_of_run && columns.all.len() < count_max && columns.spare >= gutter + NEXT {
+        let mut beside_width =
+            least + columns.take_spare(wanted - least, words * f64::from(verdicts.is_repair));
+        cells.loosen(&mut columns, gutter.max(words));
+        beside_width += columns.take_spare(wishes.most - beside_width, wishes.leaves.max(words));
+        // Verdicts must not stand under an index.
+        let has_next = needs.is_of_run && !verdicts.are_shown;
+        if has_next && columns.all.len() < count_max && columns.spare >= gutter + NEXT {
             let width = columns.take_spare(NEXT, gutter);
             columns.all.push(TableColumn {
                 indices: last + 1..=last + 1,
@@ -206,7 +230,7 @@ impl TableLayout {
             is_compact,
             form,
             name_width,
-            rest: columns.spare,
+            rest: columns.spare + signs,
             columns: columns.all,
             has_room_beside,
             beside_width: beside.map(|_| beside_width),
@@ -285,7 +309,42 @@ impl TableNeeds<'_> {
         let beside = self.beside.map_or(0.0, |beside| beside.wished);
 
         let names = self.name_width.max(self.title_width);
-        names + snapshot + logs + GUTTER + self.notes_width + beside
+        // A verdict also takes the empty column of the next index.
+        let remarks = GUTTER.max(self.verdicts_width() - NEXT);
+
+        names + snapshot + logs + remarks + self.notes_width + beside
+    }
+
+    pub(super) fn framed(&self) -> &[u64] {
+        self.verdicts
+            .as_ref()
+            .map_or(&[], |verdicts| &verdicts.framed)
+    }
+
+    pub(super) fn signs_width(&self) -> f64 {
+        let is_repair = self
+            .verdicts
+            .as_ref()
+            .is_some_and(|verdicts| verdicts.is_repair);
+        VERDICT_SIGN * f64::from(is_repair)
+    }
+
+    /// The width that is left for verdicts, as far as no command needs it. Logs that conflict leave it before their repair
+    /// begins, so that its first verdict moves nothing.
+    fn verdicts_width(&self) -> f64 {
+        let verdicts = self.verdicts.as_ref();
+        let is_due =
+            verdicts.is_some_and(|verdicts| verdicts.is_repair || self.conflict().is_some());
+        VERDICT * f64::from(is_due)
+    }
+
+    /// The first index at which a log conflicts with the longest one.
+    fn conflict(&self) -> Option<u64> {
+        let longest = self.longest_row()?;
+        self.rows
+            .iter()
+            .filter_map(|row| row.conflict(longest))
+            .min()
     }
 
     /// The width beyond which the table grows. It depends on no word, so a write leaves the size of the type alone.
@@ -330,12 +389,12 @@ impl TableNeeds<'_> {
     fn unfold(&self, columns: &mut TableColumns<'_>) {
         let (first, last) = self.span.clone().into_inner();
         let longest = self.longest_row();
-        let conflicts = self.rows.iter().filter_map(|row| row.conflict(longest?));
-        let conflict = conflicts.min();
+        let conflict = self.conflict();
 
         columns.unfold_each(self.snapshot_ends().min());
         columns.unfold_each(self.opened);
         columns.unfold_each(self.picked.iter().copied());
+        columns.unfold_each(self.framed().iter().copied());
         columns.unfold_each(conflict);
         columns.unfold_each(self.named.iter().copied());
         columns.unfold_each([last]);
@@ -383,14 +442,15 @@ struct CellMeasure<'a> {
 }
 
 impl<'a> CellMeasure<'a> {
-    fn new(needs: &'a TableNeeds<'a>, row: f64, is_compact: bool) -> Self {
+    /// `squeezed` is the height that is left to a row if the verdicts add theirs.
+    fn new(needs: &'a TableNeeds<'a>, row: f64, squeezed: f64, is_compact: bool) -> Self {
         let mut forms = vec![if is_compact {
             EntryForm::SmallLine
         } else {
             EntryForm::OneLine
         }];
-        forms.extend((row >= TWO_LINES).then_some(EntryForm::TwoLines));
-        forms.extend((row >= THREE_LINES).then_some(EntryForm::ThreeLines));
+        forms.extend((row.min(squeezed) >= TWO_LINES).then_some(EntryForm::TwoLines));
+        forms.extend((row.min(squeezed) >= THREE_LINES).then_some(EntryForm::ThreeLines));
 
         // The highest index and the highest term must be whole.
         let terms = needs.rows.iter().filter_map(|row| row.within(&needs.span));

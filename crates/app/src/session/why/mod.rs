@@ -8,6 +8,7 @@
 
 mod acts;
 pub(crate) mod shown_decision;
+pub(crate) mod shown_verdicts;
 
 use std::rc::Rc;
 use std::sync::Arc;

@@ -84,6 +84,7 @@ impl SampleLogs {
             opened: self.opened,
             picked: self.picked.clone(),
             named: &self.named,
+            verdicts: None,
             command_width: &|index, form| self.command_width(index, form),
             keeps_commands: self.keeps_commands,
             name_width: 64.0,
