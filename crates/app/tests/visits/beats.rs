@@ -315,7 +315,7 @@ fn every_frame_of_a_random_visit_shows_what_its_headline_tells() {
             let verb = PRESSES[random.below(PRESSES.len() as u64) as usize]
                 .replace('$', &format!("S{}", 1 + random.below(nodes)))
                 .replace('#', &count.to_string());
-            let script = parse(&format!("title = 'T'\n[[step]]\n{verb}")).unwrap();
+            let script = parse(&format!("title = 'T'\nnodes = {nodes}\n[[step]]\n{verb}")).unwrap();
             if session.act(Act::Do(script.steps[0].verb.clone())).is_err() {
                 continue;
             }

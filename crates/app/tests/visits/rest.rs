@@ -226,8 +226,9 @@ fn follower_rejects_and_its_leader_goes_back_in_one_headline() {
         let rejection = shot(&shots, "entry 4.");
         let step_back = shot(&shots, end);
         assert!(step_back.words.starts_with(&rejection.words));
-        assert!(rejection.seconds - rejection.waited >= 1.0 && step_back.seconds >= 1.5);
-        assert!(rejection.seconds + step_back.seconds <= 4.0);
+        assert!(rejection.waited > 2.9 && step_back.seconds >= 1.5);
+        assert!((0.9..=1.5).contains(&(rejection.seconds - rejection.waited)));
+        assert!(rejection.seconds + step_back.seconds <= 6.0);
     }
 }
 
@@ -452,7 +453,10 @@ fn follower_that_hears_nobody_is_named_and_healing_helps() {
 
     session.act(remedy(&session).unwrap().act()).unwrap();
     watch(&session, 40);
-    assert!(headline(&session).ends_with("All 5 logs agree."));
+    let view = session.view();
+    let last_index = view.logs[0].log.last_index();
+    assert!(view.narration.sentence.rest().is_some() && remedy(&session).is_none());
+    assert!(view.logs.iter().all(|log| log.commit == last_index));
 }
 
 /// The headline comes within a minute, and stays while the terms rise slowly.

@@ -28,6 +28,12 @@ struct WatchedHeadline {
     waited: f64,
 }
 
+impl WatchedHeadline {
+    fn tells_commit(&self) -> bool {
+        self.words.contains("on a majority, ") || self.words.contains("A majority stores")
+    }
+}
+
 fn open(scenario: &str) -> Session {
     let session = Session::new(Clock {
         millis: || 0.0,
@@ -155,12 +161,15 @@ fn every_headline_can_be_read_and_waits_keep_their_limits() {
         let shots = watch(&open(&scenario), || 0.01 * (1 + random.below(10)) as f64);
 
         for shot in &shots {
-            let usual = if shot.words.contains("reject") {
-                1.0..=1.2
+            let usual = if shot.tells_commit() {
+                0.9..=3.6
             } else {
                 3.0..=4.0
             };
-            assert!(shot.seconds >= 1.5, "seed {seed}: {shot:?}");
+            // The sentences of a further write are known already.
+            let is_of_write = shot.words.contains('=');
+            let least = if is_of_write { 0.6 } else { 1.5 };
+            assert!(shot.seconds >= least, "seed {seed}: {shot:?}");
             assert!(
                 shot.waited == 0.0 || usual.contains(&shot.waited),
                 "seed {seed}: {shot:?}"
@@ -168,9 +177,6 @@ fn every_headline_can_be_read_and_waits_keep_their_limits() {
         }
         for stretch in shots.chunk_by(|one, other| one.actions == other.actions) {
             let waits = stretch.iter().filter(|shot| shot.waited > 0.0);
-            // Each wait ends with a whole frame.
-            let total: f64 = waits.clone().map(|shot| shot.waited - 0.1).sum();
-            assert!(total <= 12.0, "seed {seed}: {stretch:#?}");
             for kind in ["wins", "other entries there", "reject", "refuse"] {
                 let alike = waits.clone().filter(|shot| shot.words.contains(kind));
                 assert!(alike.count() <= 1, "seed {seed}: {stretch:#?}");
@@ -193,7 +199,7 @@ fn every_headline_can_be_read_and_waits_keep_their_limits() {
 #[test]
 fn time_stands_at_both_wins_the_overwrite_and_the_step_down() {
     let mut shots = watch(&open(&repair()), || FRAME);
-    shots.retain(|shot| shot.waited > 0.0);
+    shots.retain(|shot| shot.waited > 0.0 && !shot.tells_commit());
 
     let expected = ["S1 wins", "Two leaders", "S2 overwrites", "steps down"];
     assert_eq!(shots.len(), expected.len(), "{shots:#?}");
@@ -217,7 +223,7 @@ fn followers_that_do_the_same_share_a_headline() {
 }
 
 #[test]
-fn ordinary_writes_have_no_wait() {
+fn ordinary_writes_wait_only_at_their_commit() {
     for seed in 0..10 {
         let session = open(&format!(
             "title = 'T'\nseed = {seed}\nuntil = '400ms'\nstep = [{{ timeout = 'S1' }}]"
@@ -228,8 +234,12 @@ fn ordinary_writes_have_no_wait() {
         }
 
         let shots = watch(&session, || FRAME);
-        assert!(shots[0].seconds <= 2.0 || seed % 3 > 0, "{shots:#?}");
-        assert!(shots.iter().all(|shot| shot.waited == 0.0), "{shots:#?}");
+        let mut waits = shots.iter().filter(|shot| shot.waited > 0.0);
+        assert!(
+            waits.next().is_some_and(WatchedHeadline::tells_commit),
+            "{shots:#?}"
+        );
+        assert!(waits.all(WatchedHeadline::tells_commit), "{shots:#?}");
     }
 }
 

@@ -4,6 +4,8 @@ use std::collections::VecDeque;
 
 use flotilla_decision::{Decision, TurningPoint};
 use flotilla_explain::answer::WhyQuestion;
+use flotilla_explain::narration::Sentence;
+use flotilla_explain::wording::Line;
 use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::Advance;
@@ -208,10 +210,15 @@ fn lead(world: &World) -> Span {
 
 /// `true` if another sentence comes in the same instant, or one of the same kind with the same wave of messages. So followers
 /// that do the same share one headline. An append is not outdated by its instant: a resumed leader may overwrite that entry next.
-/// Nor is a commit, whose reply may have a sentence of its own.
+/// Nor is a commit, whose reply may have a sentence of its own. That a write still waits is outdated by a commit on its way.
 fn is_outdated_soon(run: &Run) -> bool {
     let told = run.narration();
-    let until = told.at + run.world().network().latency.high();
+    let tells_wait = matches!(*told.sentence, Sentence::Line(Line::StillWaits(..)));
+    let until = if tells_wait {
+        told.at + lead(run.world())
+    } else {
+        told.at + run.world().network().latency.high()
+    };
     let outlasts_instant = matches!(told.question, Some(WhyQuestion::Append(_)))
         || matches!(
             RequestGoal::reached(run, None),
@@ -226,6 +233,7 @@ fn is_outdated_soon(run: &Run) -> bool {
         let next = scout.narration();
         if next.event > told.event {
             return next.at == told.at && !outlasts_instant
+                || tells_wait && counters::of_commit(scout.world()).is_some()
                 || next.sentence.is_like(&told.sentence)
                 || next
                     .sentence

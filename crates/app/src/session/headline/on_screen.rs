@@ -18,9 +18,12 @@ use crate::session::decision::cache::ScriptKey;
 const GLANCE_SECONDS: f64 = 0.5;
 const WORD_SECONDS: f64 = 0.125;
 const READING_SECONDS_MIN: f64 = 1.5;
+/// A win is short to read, but the picture has its votes and the new leader's first heartbeats.
+const WIN_SECONDS: f64 = 2.4;
 const READING_SECONDS_MAX: f64 = 3.5;
 /// The further wall time for finding a turning point in the picture.
 const LOOKING_SECONDS: f64 = 1.0;
+const STANDING_SECONDS_MIN: f64 = 3.0;
 const STANDING_SECONDS_MAX: f64 = 3.8;
 /// A screen reader speaks about 180 words a minute.
 const SPOKEN_WORD_SECONDS: f64 = 0.33;
@@ -118,7 +121,8 @@ impl ShownHeadline {
 
     /// Time stands until the headline has been read, and the reader has also found the turning point in the picture.
     pub(crate) fn stand_at_turning_point(&mut self) {
-        self.reading = (self.reading + LOOKING_SECONDS).min(STANDING_SECONDS_MAX);
+        self.reading =
+            (self.reading + LOOKING_SECONDS).clamp(STANDING_SECONDS_MIN, STANDING_SECONDS_MAX);
         self.standing = Some(Standing::AtEvent);
     }
 
@@ -205,8 +209,12 @@ impl ShownHeadline {
 }
 
 fn reading_seconds(headline: &Narration) -> f64 {
-    let seconds = GLANCE_SECONDS + WORD_SECONDS * word_count(headline);
-    seconds.clamp(READING_SECONDS_MIN, READING_SECONDS_MAX)
+    let least = if headline.sentence.is_win() {
+        WIN_SECONDS
+    } else {
+        READING_SECONDS_MIN
+    };
+    (GLANCE_SECONDS + WORD_SECONDS * word_count(headline)).clamp(least, READING_SECONDS_MAX)
 }
 
 fn speaking_seconds(headline: &Narration) -> f64 {

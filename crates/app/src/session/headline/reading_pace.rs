@@ -201,7 +201,8 @@ impl Teller {
         plan.limit = plan.limit.at_most(latest);
         playback.move_on(wall, plan);
 
-        if unread <= 0.0
+        while on_screen.unread() <= 0.0
+            && let Some(look_ahead) = &mut on_screen.look_ahead
             && let Some(beat) = look_ahead.take_beat_at(playback.timeline().moment())
         {
             self.begin(beat, on_screen, playback, deciding);

@@ -38,11 +38,14 @@ use visit::Visit;
 
 use crate::random_verbs::USUAL_VERBS;
 
-/// Only the free lab says these, which `visits/rest.rs` and `visits/results.rs` of the page check.
-const ONLY_IN_FREE_LAB: [&str; 3] = [
+/// Only the free lab says these, which `visits/rest.rs`, `visits/results.rs` and `visits/beats.rs` of the page check.
+const ONLY_IN_FREE_LAB: [&str; 6] = [
     "Situation::Unsettled",
     "Damage::StoredLate",
     "Line::NewClient",
+    "Line::Beat",
+    "Line::BeatOfStored",
+    "Line::BeatOfCommitted",
 ];
 
 /// The session quotes the changed rule instead.

@@ -232,6 +232,10 @@ claims_of!(Line, LINES, fn line(at) {
     Commits(leader, index) => [at.has_rafts_rules(), each(leader.0, |leader| at.server(leader).commit_index() >= index)],
     BacksUp(leader) => [now!(at, Happening::Rule(id, Rule::BackUp { .. }) if leader.0 == id.into())],
     WaitsForOwnTerm(leader, index) => [each(leader.0, |leader| at.server(leader).log().term_at(index) < Some(at.term(leader)))],
+    // Only a playing run tells these, and never the narrator.
+    Beat(_) => [false],
+    BeatOfStored(..) => [false],
+    BeatOfCommitted(..) => [false],
     Event(sentence) => [has_happened(at, &english(&sentence))],
 
     AsksInVain(server, term) => [
