@@ -162,7 +162,7 @@ impl Brush<'_> {
         let size = (PLACE.0 * sizes.text, PLACE.1 * sizes.text);
         pen.rounded(at, size, size.1 / 2.0)
             .fill(fill)
-            .stroke(deep, 1.25);
+            .stroke(ink, 1.0);
         if (1..=NAME_LETTERS_MAX).contains(&width_in_letters(name)) {
             pen.write(name, at, Font::Bold(sizes.text), ink);
         } else {

@@ -10,7 +10,7 @@ use itertools::join;
 
 use super::counter::places_width;
 use super::frame::{Frame, side_number};
-use super::layout::{Area, FEW_SERVERS, LabelPlace};
+use super::layout::{Area, FEW_SERVERS, LabelPlace, box_distance};
 use super::marks::Brush;
 use super::sizes::{LETTER_WIDTH, Sizes};
 use super::texts::SceneTexts;
@@ -182,7 +182,7 @@ impl Frame<'_> {
         } else {
             layout.size.0 - start.x
         };
-        ServerLabel {
+        let mut label = ServerLabel {
             lines,
             counter,
             start,
@@ -190,7 +190,19 @@ impl Frame<'_> {
             side,
             room,
             sizes,
+        };
+
+        // Near the top of a crowded ring, the next disc stands where the counter would. The label then moves up.
+        let is_high = place == LabelPlace::Beside && seat.y < layout.centre.y;
+        let covers_disc = |(middle, size): Area| {
+            let mut others = layout.seats.iter().filter(|&&other| other != seat);
+            others.any(|&other| box_distance(other, middle, size) < sizes.radius(0.0) + 2.0)
+        };
+        while is_high && label.start.y > 0.7 * line && label.counter_area().is_some_and(covers_disc)
+        {
+            label.start.y -= 2.0;
         }
+        label
     }
 
     fn lines(&self, server: &SceneServer, seat: Point) -> Vec<LabelLine> {

@@ -318,7 +318,7 @@ fn no_table_folds_while_a_tighter_form_would_fit() {
         assert!(shows(&layout, logs.named[0]), "{seed}");
 
         let tight = logs.with_needs(size, |needs| {
-            CellMeasure::new(needs, layout.row, layout.is_compact).tight
+            CellMeasure::new(needs, layout.row, layout.row, layout.is_compact).tight
         });
         let mut tightest = 0.0;
         for column in &layout.columns {
