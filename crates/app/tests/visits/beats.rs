@@ -76,6 +76,20 @@ fn write_has_six_beats_and_later_writes_take_half_the_time() {
 }
 
 #[test]
+fn write_that_gets_stuck_leaves_the_full_beats_to_the_next() {
+    let session = lab();
+    step(&session, "crash = ['S1', 'S2', 'S4']");
+    press(&session, WRITE);
+    watch(&session, 5);
+    step(&session, "restart = 'all'");
+    skip(&session, 1_000);
+
+    press(&session, "request = { put = 'x', value = '2' }");
+    let beats = beats_until(&session, "learn from the leader");
+    assert!(total(&beats) > 9.0, "{beats:#?}");
+}
+
+#[test]
 fn read_shows_its_round_of_heartbeats() {
     let session = lab();
     press(&session, READ);

@@ -50,7 +50,7 @@ catalogue! {
         /// `share` is a count such as "2 of 5", here and below. Keep these short.
         votes_are(share: &str): "{share} votes";
         pre_votes_are(share: &str): "{share} pre-votes";
-        copies_are(share: &str): "{share} copies";
+        copies_are(share: &str): "{share} counted";
         replies_are(share: &str): "{share} replies";
         menu(name: &str): "Actions for {name}";
         disk: "disk hangs";

@@ -9,14 +9,14 @@ use std::rc::Rc;
 use flotilla_decision::{Decision, Deed, DeedVerb, HopVerdicts, told_by};
 use flotilla_explain::Explained;
 use flotilla_explain::narration::{Narration, Situation};
-use flotilla_explain::wording::event_lines;
+use flotilla_explain::wording::{Line, event_lines};
 use flotilla_raft::MessageKind;
 use flotilla_text::i18n::{Translated, paragraph};
 
 use super::at_rest::{SOON, may_be_told};
 use super::catching_up::StepBack;
 use super::far_server::DistanceNews;
-use super::rewording::{of_rest, reworded};
+use super::rewording::{of_rest, reworded, with_sentence};
 use super::turning_point::told_in;
 use crate::session::controls::StopSource;
 use crate::session::decision::Deciding;
@@ -121,22 +121,26 @@ fn of_last_event(headline: Narration, playback: &Playback, deciding: &mut Decidi
 
     let mut rows = playback.run().narration().story.rows().rev();
     let row = rows.next().filter(|row| row.event == world.events());
-    let (words, question) = if let Some(row) = row
-        && let Some(sentence) = row.sentence().cloned()
+    let decision = deciding.decision_at(world.events(), playback);
+    let (sentence, question) = if let Some(row) = row
+        && let Some(sentence) = row.sentence()
+        // The story does not keep the term that would colour an entry.
+        && sentence.entry().is_none()
     {
+        (sentence.clone(), row.question.clone())
+    } else if let Some(decision) = decision.filter(|decision| !decision.deeds.is_empty()) {
         (
-            Translated::new(move |lang| sentence.say(lang)),
-            row.question.clone(),
+            Line::Event(decision.summary()).into(),
+            decision.why_question(),
         )
-    } else if let Some(decision) = deciding.decision_at(world.events(), playback) {
-        (decision.summary(), decision.why_question())
     } else if let Some(line) = event_lines(world).min_by_key(|line| line.routine) {
-        (Translated::new(move |lang| line.text(lang)), None)
+        let words = Translated::new(move |lang| line.text(lang));
+        (Line::Event(words).into(), None)
     } else {
         return headline;
     };
 
-    let mut headline = reworded(headline, words);
+    let mut headline = with_sentence(headline, sentence);
     headline.question = question;
     headline.event = world.events();
     headline.at = world.now();

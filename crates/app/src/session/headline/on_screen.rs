@@ -136,6 +136,10 @@ impl ShownHeadline {
         self.beats += 1;
     }
 
+    pub(crate) const fn tells_beat(&self) -> bool {
+        self.beat.is_some()
+    }
+
     /// Keeps the count in the headline equal to the counter.
     pub(crate) fn follow_count(&mut self, run: &Run) {
         if let Some(beat) = &self.beat

@@ -137,7 +137,11 @@ impl Teller {
             } else {
                 &mut self.first_write
             };
-            if *first.get_or_insert(newest.number) != newest.number {
+            // A request that gets stuck shows no beats of its own, and so teaches nothing.
+            if on_screen.tells_beat() {
+                first.get_or_insert(newest.number);
+            }
+            if first.is_some_and(|first| first != newest.number) {
                 on_screen.reading *= KNOWN_SHARE;
             }
         }
