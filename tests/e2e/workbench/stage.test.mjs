@@ -54,7 +54,7 @@ walk("the stage shows replication, commits, partitions and snapshots", async (pa
   await counts(logs.getByText("x=3"), 1);
   await counts(logs.getByText("on its way"), 4);
   await reads(logs.locator(".copies"), /^1 of 5\s+needs 3$/);
-  assert.match(await description(page, "S1"), /on 1 of the 3 servers needed to commit it/);
+  assert.match(await description(page, "S1"), /counts 1 of the 3 copies that a commit needs/);
   await page.locator(".narration .chip.is-stored").waitFor();
   await stand(page, 390_000);
   await page.locator(".narration .chip.is-committed").waitFor();
@@ -248,10 +248,37 @@ walk("a paused canvas follows the pixel ratio", async (page) => {
   await eventually(async () => assert.deepEqual(await widths(), before.map((width) => 2 * width)));
 });
 
-walk("numbers replace vote marks from ten servers on", async (page) => {
+walk("a write travels, is counted by name, and is saved, each under its headline", async (page) => {
+  const headline = page.locator(".narration");
+  const logs = region(page, words.logs);
+  await stand(page, 500_000);
+  // The page pauses itself, because a slow test could miss the commit.
+  await page.evaluate(() => {
+    window.told = [];
+    new MutationObserver((_, observer) => {
+      const words = document.querySelector(".narration").textContent;
+      if (window.told.at(-1) !== words) window.told.push(words);
+      if (!document.querySelector(".wait-ring")) return;
+      observer.disconnect();
+      window.flotilla.pause();
+    }).observe(document.body, { childList: true, subtree: true, characterData: true });
+    window.flotilla.play();
+  });
+  await write(page, "x", "1");
+  await button(page, words.play).waitFor();
+
+  assert.match((await page.evaluate(() => window.told)).join("|"), /Client A writes x=1\.\|S3 appends x=1.*Followers confirm/);
+  await reads(headline, /3 of 5 servers: committed\.$/);
+  await reads(logs.locator(".copies"), /^3 of 5\s+committed$/);
+  await counts(logs.locator(".confirmation"), 2);
+  const written = await texts(page);
+  assert(written.includes("3 of 5 counted") && count(written, "S3") === 2, written.join(" "));
+}, LAPTOP);
+
+walk("numbers replace the counter's places from ten servers on", async (page) => {
   await stand(page, 15_000, 'title = "Many"\nnodes = 51\nstep = [{ at = "10ms", timeout = "S1" }]');
   const written = await texts(page);
-  assert(written.includes("1/26") && written.includes("S51"), written.join(" "));
+  assert(written.includes("1 of 51") && written.includes("S51"), written.join(" "));
 });
 
 const HEALED = `title = "A healing"

@@ -1,5 +1,5 @@
 //! Draws what a candidate or a leader counts: a place for each server that it needs, and the count in words. Both are lines
-//! of its label. A ring without labels has only the numbers, in a badge.
+//! of its label. A label without room for them leaves only the numbers, in a badge.
 
 use flotilla_app::session::view::{Counted, Counter, Label, RoleView, SceneServer};
 use flotilla_raft::{NodeId, Term};
@@ -66,8 +66,10 @@ impl Frame<'_> {
     /// The room of the counter at this position.
     pub fn counter_area(&self, position: usize) -> Option<Area> {
         let counter = self.scene.servers[position].counter?;
-        if self.layout.sizes.has_labels {
-            return self.label(position).counter_area();
+        if self.layout.sizes.has_labels
+            && let Some(area) = self.label(position).counter_area()
+        {
+            return Some(area);
         }
 
         let text = self.layout.sizes.text;
@@ -83,20 +85,30 @@ impl Frame<'_> {
             .collect()
     }
 
-    /// The middle and the words of the badge that stands for a counter on a ring without labels.
-    pub fn counter_badge(&self, position: usize, counter: Counter) -> (Point, String) {
+    pub fn draw_counter_badge(&self, brush: Brush, position: usize) {
+        if let Some(counter) = self.scene.servers[position].counter {
+            let (middle, words) = self.counter_badge(position, counter);
+            brush.badge(middle, &words, &brush.pen.theme.ink);
+        }
+    }
+
+    /// The middle and the words of the badge that stands for a counter without room in a label.
+    fn counter_badge(&self, position: usize, counter: Counter) -> (Point, String) {
         let layout = self.layout;
         let text = layout.sizes.text;
         let words = shares(counter, SceneTexts::new(self.lang)).join(" · ");
 
         let radius = layout.sizes.radius(self.size_at(position));
-        let below = layout.seats[position].moved(0.0, radius + 0.5 * text);
+        // A label may stand below the disc. The badge then stands on its upper rim.
+        let down = if layout.sizes.has_labels {
+            0.3 * text - radius
+        } else {
+            radius + 0.5 * text
+        };
+        let rim = layout.seats[position].moved(0.0, down);
         let half = (LETTER_WIDTH * width_in_letters(&words) as f64 + 1.2) * text / 2.0;
-        let x = below.x.min(layout.size.0 - half).max(half);
-        (
-            Point::new(x, below.y.min(layout.size.1 - 0.85 * text)),
-            words,
-        )
+        let x = rim.x.min(layout.size.0 - half).max(half);
+        (Point::new(x, rim.y.min(layout.size.1 - 0.85 * text)), words)
     }
 
     /// Draws the places from `left` to the right. The server's own comes first.

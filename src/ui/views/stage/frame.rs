@@ -170,7 +170,8 @@ impl Frame<'_> {
         let is_upright = (seat.x - layout.centre.x).abs() < 1.0;
         let angle = match layout.label_place(seat) {
             LabelPlace::Above => 0.0,
-            LabelPlace::Beneath => PI / 2.0,
+            // The outer side of these discs is at the edge of the stage.
+            LabelPlace::Beneath => PI / 3.0,
             LabelPlace::Beside if is_upright => 0.0,
             LabelPlace::Beside if is_low => PI - CROWN_LEAN,
             LabelPlace::Beside => CROWN_LEAN,

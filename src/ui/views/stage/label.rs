@@ -130,10 +130,11 @@ impl Frame<'_> {
             label.draw(brush, self.attention.has_menus);
             if let Some((counter, left)) = server.counter.zip(label.left_of_places()) {
                 self.draw_places(brush, server, counter, left);
+            } else if label.counter_area().is_none() {
+                self.draw_counter_badge(brush, position);
             }
-        } else if let Some(counter) = server.counter {
-            let (middle, words) = self.counter_badge(position, counter);
-            brush.badge(middle, &words, &brush.pen.theme.ink);
+        } else if server.counter.is_some() {
+            self.draw_counter_badge(brush, position);
         } else if sizes.has_commands()
             && !self.is_tiny()
             && self.scene.servers.len() <= FEW_SERVERS
@@ -145,7 +146,26 @@ impl Frame<'_> {
         }
     }
 
+    /// A counter gives up its places, and then its lines, rather than leave the stage.
     pub fn label(&self, position: usize) -> ServerLabel {
+        let server = &self.scene.servers[position];
+        let is_on_stage = |label: &ServerLabel| {
+            label.counter_area().is_none_or(|(middle, (width, _))| {
+                (width / 2.0..=self.layout.size.0 - width / 2.0).contains(&middle.x)
+            })
+        };
+
+        let mut lines = self.counter_lines(server, self.layout.seats[position]);
+        let whole = self.label_with(position, lines.clone());
+        if is_on_stage(&whole) {
+            return whole;
+        }
+        lines.retain(|(_, kind)| *kind == LineKind::Count);
+        let numbers = Some(self.label_with(position, lines)).filter(is_on_stage);
+        numbers.unwrap_or_else(|| self.label_with(position, Vec::new()))
+    }
+
+    fn label_with(&self, position: usize, counter_lines: Vec<LabelLine>) -> ServerLabel {
         let layout = self.layout;
         let sizes = layout.sizes;
         let server = &self.scene.servers[position];
@@ -153,7 +173,7 @@ impl Frame<'_> {
         let place = layout.label_place(seat);
         let mut lines = self.lines(server, seat);
         let counter = lines.len();
-        lines.extend(self.counter_lines(server, seat));
+        lines.extend(counter_lines);
 
         let middle = layout.label(seat);
         let line = LINE * sizes.text;
