@@ -99,14 +99,14 @@ impl Frame<'_> {
         let words = shares(counter, SceneTexts::new(self.lang)).join(" · ");
 
         let radius = layout.sizes.radius(self.size_at(position));
-        // A label may stand below the disc. The badge then stands on its upper rim.
-        let down = if layout.sizes.has_labels {
-            0.3 * text - radius
-        } else {
-            radius + 0.5 * text
-        };
-        let rim = layout.seats[position].moved(0.0, down);
         let half = (LETTER_WIDTH * width_in_letters(&words) as f64 + 1.2) * text / 2.0;
+        let seat = layout.seats[position];
+        // A label takes the outer side of its disc, or the room below it.
+        let rim = if layout.sizes.has_labels {
+            seat.moved(-layout.side(seat) * (radius + half + 2.0), 0.0)
+        } else {
+            seat.moved(0.0, radius + 0.9 * text)
+        };
         let x = rim.x.min(layout.size.0 - half).max(half);
         (Point::new(x, rim.y.min(layout.size.1 - 0.85 * text)), words)
     }
