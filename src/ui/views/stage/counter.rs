@@ -72,10 +72,8 @@ impl Frame<'_> {
             return Some(area);
         }
 
-        let text = self.layout.sizes.text;
-        let (middle, words) = self.counter_badge(position, counter);
-        let width = (LETTER_WIDTH * width_in_letters(&words) as f64 + 1.2) * text;
-        Some((middle, (width, 1.6 * text)))
+        let (area, _) = self.counter_badge(position, counter)?;
+        Some(area)
     }
 
     pub fn counter_areas(&self) -> Vec<Area> {
@@ -86,29 +84,38 @@ impl Frame<'_> {
     }
 
     pub fn draw_counter_badge(&self, brush: Brush, position: usize) {
-        if let Some(counter) = self.scene.servers[position].counter {
-            let (middle, words) = self.counter_badge(position, counter);
+        if let Some(counter) = self.scene.servers[position].counter
+            && let Some(((middle, _), words)) = self.counter_badge(position, counter)
+        {
             brush.badge(middle, &words, &brush.pen.theme.ink);
         }
     }
 
-    /// The middle and the words of the badge that stands for a counter without room in a label.
-    fn counter_badge(&self, position: usize, counter: Counter) -> (Point, String) {
+    /// The room and the words of the badge that stands for a counter without room in a label. `None` if it would cover a
+    /// server or a client. The table still has a leader's count.
+    fn counter_badge(&self, position: usize, counter: Counter) -> Option<(Area, String)> {
         let layout = self.layout;
         let text = layout.sizes.text;
         let words = shares(counter, SceneTexts::new(self.lang)).join(" · ");
+        let width = (LETTER_WIDTH * width_in_letters(&words) as f64 + 1.2) * text;
+        let size = (width, 1.6 * text);
 
-        let radius = layout.sizes.radius(self.size_at(position));
-        let half = (LETTER_WIDTH * width_in_letters(&words) as f64 + 1.2) * text / 2.0;
         let seat = layout.seats[position];
+        let radius = layout.sizes.radius(self.size_at(position));
+        let aside = radius + width / 2.0 + 2.0;
         // A label takes the outer side of its disc, or the room below it.
-        let rim = if layout.sizes.has_labels {
-            seat.moved(-layout.side(seat) * (radius + half + 2.0), 0.0)
-        } else {
-            seat.moved(0.0, radius + 0.9 * text)
+        let below = (!layout.sizes.has_labels).then(|| seat.moved(0.0, radius + 0.9 * text));
+        let inner = seat.moved(-layout.side(seat) * aside, 0.0);
+        let central = seat.along(seat.direction(layout.centre), aside, 0.0);
+
+        let is_free = |&middle: &Point| {
+            let mut stands = layout.stands.iter();
+            layout.contains((middle, size))
+                && self.is_off_discs(middle, size, 0.0)
+                && stands.all(|stand| stand.overlap(middle, size) == 0.0)
         };
-        let x = rim.x.min(layout.size.0 - half).max(half);
-        (Point::new(x, rim.y.min(layout.size.1 - 0.85 * text)), words)
+        let middle = below.into_iter().chain([inner, central]).find(is_free)?;
+        (!self.is_tiny()).then_some(((middle, size), words))
     }
 
     /// Draws the places from `left` to the right. The server's own comes first.

@@ -279,7 +279,7 @@ impl<'a> Frame<'a> {
         Some((first, free.next_back().unwrap_or(first)))
     }
 
-    fn is_off_discs(&self, middle: Point, size: (f64, f64), gap: f64) -> bool {
+    pub fn is_off_discs(&self, middle: Point, size: (f64, f64), gap: f64) -> bool {
         let mut seats = self.layout.seats.iter().enumerate();
         seats.all(|(position, &seat)| {
             box_distance(seat, middle, size)

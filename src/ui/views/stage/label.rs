@@ -146,22 +146,24 @@ impl Frame<'_> {
         }
     }
 
-    /// A counter gives up its places, and then its lines, rather than leave the stage.
+    /// A counter gives up its places, and then its lines, rather than leave the stage or its columns.
     pub fn label(&self, position: usize) -> ServerLabel {
         let server = &self.scene.servers[position];
-        let is_on_stage = |label: &ServerLabel| {
+        let fits = |label: &ServerLabel| {
+            let is_too_high =
+                label.place == LabelPlace::Beneath && label.lines.len() > 2 * COLUMN_LINES;
             label.counter_area().is_none_or(|(middle, (width, _))| {
-                (width / 2.0..=self.layout.size.0 - width / 2.0).contains(&middle.x)
+                (width / 2.0..=self.layout.size.0 - width / 2.0).contains(&middle.x) && !is_too_high
             })
         };
 
         let mut lines = self.counter_lines(server, self.layout.seats[position]);
         let whole = self.label_with(position, lines.clone());
-        if is_on_stage(&whole) {
+        if fits(&whole) {
             return whole;
         }
         lines.retain(|(_, kind)| *kind == LineKind::Count);
-        let numbers = Some(self.label_with(position, lines)).filter(is_on_stage);
+        let numbers = Some(self.label_with(position, lines)).filter(fits);
         numbers.unwrap_or_else(|| self.label_with(position, Vec::new()))
     }
 
