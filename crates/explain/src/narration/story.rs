@@ -46,6 +46,7 @@ pub struct StoryRow {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(clippy::large_enum_variant, reason = "most of them are sentences")]
 pub enum RowContent {
     /// The step with this index in the script.
     Action(usize),
@@ -59,6 +60,7 @@ pub enum RowContent {
 
 /// Later events that have no row of their own.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(clippy::large_enum_variant, reason = "most of them are sentences")]
 pub enum Sequel {
     /// The reply to the request that the row is about.
     Reply(Sentence),
