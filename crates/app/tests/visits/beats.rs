@@ -138,7 +138,7 @@ fn request_travels_before_the_leader_has_it() {
 }
 
 #[test]
-fn gesture_during_the_request_meets_the_same_run_as_at_a_fixed_speed() {
+fn travelling_request_arrives_before_the_next_gesture() {
     for act in [Act::Click(node(3)), Act::Halt, Act::Undo, Act::Step] {
         let [waiting, at_once] = [lab(), lab()];
         press(&waiting, WRITE);

@@ -7,7 +7,7 @@ use flotilla_decision::TurningPoint;
 use flotilla_timeline::Moment;
 
 use super::catching_up::CatchUpStage;
-use super::deciding_flights::Trip;
+use super::deciding_flights::DecidingTrip;
 use super::request_beats::RequestBeat;
 use crate::session::playback::player::{FrameLimit, FramePlan};
 
@@ -21,7 +21,7 @@ const HEARTBEAT_WAIT_SECONDS: f64 = 0.6;
 pub(super) struct Beat {
     pub begins: Moment,
     /// The deciding messages on the way there, in order.
-    pub trips: Vec<Trip>,
+    pub trips: Vec<DecidingTrip>,
     pub kind: BeatKind,
 }
 

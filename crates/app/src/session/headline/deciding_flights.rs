@@ -9,7 +9,7 @@ use flotilla_timeline::Moment;
 
 /// A message, a request or a reply from its sending to its arrival.
 #[derive(Clone, Copy)]
-pub(super) struct Trip {
+pub(super) struct DecidingTrip {
     pub sent: Time,
     pub arrives: Time,
     pub from: LegEnd,
@@ -21,7 +21,7 @@ pub(super) struct Trip {
     cause: u64,
 }
 
-impl Trip {
+impl DecidingTrip {
     /// The one that has arrived in the last event. `earlier` is the world before that event.
     fn ended(earlier: &World, world: &World) -> Option<Self> {
         if let Some(leg) = world.ended_legs().first()
@@ -67,7 +67,7 @@ impl Trip {
 struct PassedEvent {
     number: u64,
     moment: Moment,
-    trip: Option<Trip>,
+    trip: Option<DecidingTrip>,
     /// The event that has sent its message, or begun its write to a disk. `None` for a timeout or an action.
     cause: Option<u64>,
 }
@@ -79,7 +79,7 @@ pub(super) struct PassedEvents(VecDeque<PassedEvent>);
 impl PassedEvents {
     pub fn note(&mut self, earlier: &World, run: &Run) {
         let world = run.world();
-        let trip = Trip::ended(earlier, world);
+        let trip = DecidingTrip::ended(earlier, world);
         let is_disk = matches!(world.happenings().first(), Some(Happening::Durable { .. }));
         self.0.push_back(PassedEvent {
             number: world.events(),
@@ -99,8 +99,8 @@ impl PassedEvents {
         self.0.clear();
     }
 
-    /// At most `count` trips, of which each has caused the next, and the last has caused the last event.
-    pub fn deciding_trips(&self, count: usize) -> Vec<Trip> {
+    /// Follows the causes of the last event back, and returns at most `count` trips, the earliest first.
+    pub fn deciding_trips(&self, count: usize) -> Vec<DecidingTrip> {
         let causes = std::iter::successors(self.0.back(), |event| self.get(event.cause?));
         let trips = causes.filter_map(|event| event.trip);
         let mut trips = Vec::from_iter(trips.filter(|trip| trip.sent < trip.arrives).take(count));
@@ -109,7 +109,7 @@ impl PassedEvents {
     }
 
     /// `None` if the trip began with the last beat, or before it.
-    pub fn departure(&self, trip: &Trip) -> Option<Moment> {
+    pub fn departure(&self, trip: &DecidingTrip) -> Option<Moment> {
         Some(self.get(trip.cause)?.moment)
     }
 

@@ -1,8 +1,8 @@
 //! The headline of a moment.
 //!
-//! Between two events, it is the narrator's last sentence. Right after an event, it also tells the deeds that the narrator
-//! passes over, and a stop of *Step* sums up its hop. If the user has gone to a single event, it tells that event. Once
-//! its sentence is old, a lab at rest has its resting headline.
+//! Between two events, the headline is the narrator's last sentence. Right after an event, the headline also tells the deeds
+//! that the narrator passes over. A stop of *Step* sums up its hop, and a move to a single event tells that event. A lab at
+//! rest gets its resting headline once the last sentence is old.
 
 use std::rc::Rc;
 

@@ -11,7 +11,7 @@ use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{Leg, LegEnd, LegLoad, OperationAnswer, World};
 use flotilla_text::i18n::{Translated, catalogue, paragraph};
 
-use super::deciding_flights::Trip;
+use super::deciding_flights::DecidingTrip;
 use super::rewording::with_sentence;
 use crate::session::counters::{self, ToldCounter};
 use crate::session::view::{Counted, Counter};
@@ -92,7 +92,7 @@ impl RequestGoal {
     }
 
     /// The beat that begins when this deciding message leaves.
-    pub fn beat_of(&self, trip: &Trip) -> Option<RequestBeat> {
+    pub fn beat_of(&self, trip: &DecidingTrip) -> Option<RequestBeat> {
         let (LegEnd::Node(from), LegEnd::Node(to)) = (trip.from, trip.to) else {
             return None;
         };
@@ -193,7 +193,7 @@ pub(super) const fn is_usual_step(sentence: &Sentence) -> bool {
     )
 }
 
-/// What a leader's counter shows during a beat.
+/// The count that a leader shows during a beat.
 #[derive(Clone, Copy)]
 pub(super) enum BeatCount {
     /// It stays as it was when the count decided. With `None`, each server shows its present count.

@@ -45,7 +45,7 @@ impl FrameLimit {
     }
 }
 
-/// How far one frame plays.
+/// The simulated time that one frame aims at, and the limit that it must not pass.
 #[derive(Clone, Copy)]
 pub(crate) struct FramePlan {
     /// The simulated time to reach, in µs. `None` leaves it to the pace.

@@ -1,4 +1,4 @@
-//! What a candidate or a leader counts. The stage, the table and the headline all show this one count.
+//! The count of a candidate or a leader. The stage, the table and the headline all show this one count.
 
 use flotilla_raft::{LogIndex, NodeSet, Term};
 use flotilla_simulator::check::Count;

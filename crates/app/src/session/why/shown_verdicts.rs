@@ -49,7 +49,7 @@ pub(crate) fn shown_verdicts(playback: &Playback, deciding: &mut Deciding) -> Ho
 
     let mut verdicts = HopVerdicts::of(&recent, is_shown, world);
     verdicts.chosen = pinned;
-    // Whoever watches has seen them in their rows.
+    // A playing run has already shown the earlier verdicts in their rows.
     if is_watched {
         verdicts.earlier.clear();
     }
