@@ -154,7 +154,7 @@ pub fn prepared_settings(script: &Scenario) -> usize {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StartingPoint {
     Defaults,
-    /// Three servers. The clients do the work of a proxy: they retry by themselves, and read from followers.
+    /// Three servers and a proxy, which retries by itself and reads from followers.
     Three,
     /// The basic Raft of the paper.
     FigureTwo,
@@ -180,7 +180,9 @@ impl StartingPoint {
     /// The starting point that has these settings, with any seed.
     pub fn of(settings: &ClusterSettings) -> Option<Self> {
         Self::ALL.into_iter().find(|point| {
-            let own = point.settings();
+            let mut own = point.settings();
+            // Remembered runs without this setting keep their starting point, and so their address.
+            own.config.proxy.leader_last = settings.config.proxy.leader_last;
             own.config == settings.config && own.by_step == settings.by_step
         })
     }

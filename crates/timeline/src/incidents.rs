@@ -3,7 +3,7 @@
 use flotilla_explain::Run;
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Rule, Time};
 use flotilla_simulator::sim::kv::Operation;
-use flotilla_simulator::sim::{Happening, OperationStep, Server, World};
+use flotilla_simulator::sim::{Happening, IntermittentStep, OperationStep, Server, World};
 
 /// At this number, the older half of the incidents is dropped.
 const KEPT_MAX: usize = 1 << 12;
@@ -72,17 +72,30 @@ impl IncidentKind {
 }
 
 /// Adds the incidents of the run's last event. A request counts only if the event `is_step`: those of a load would crowd out
-/// everything else.
+/// everything else. So would the turns of an intermittent link.
 pub(super) fn record(incidents: &mut Vec<Incident>, run: &Run, is_step: bool) {
     let world = run.world();
+    if world.has_turned_links() {
+        return;
+    }
+
     let mut kinds = Vec::new();
     let mut of_links = None;
     for happening in world.happenings() {
         match *happening {
-            Happening::LinkCut(..) | Happening::Partitioned(_) => {
+            Happening::LinkCut(..)
+            | Happening::Partitioned(_)
+            | Happening::Intermittent(_, _, IntermittentStep::Begins(_)) => {
                 of_links = Some(IncidentKind::Cut)
             }
             Happening::LinkHealed(..) => _ = of_links.get_or_insert(IncidentKind::Heal),
+            Happening::Intermittent(from, to, IntermittentStep::Ends) => {
+                of_links = Some(if world.carries(from, to) {
+                    IncidentKind::Heal
+                } else {
+                    IncidentKind::Cut
+                });
+            }
             Happening::Operation {
                 number,
                 step: OperationStep::Asked(_),

@@ -261,6 +261,7 @@ pub(super) fn appearance(happening: &Happening) -> (Sign, Option<MarkKind>) {
         Happening::LinkCut(..)
         | Happening::LinkHealed(..)
         | Happening::Link { .. }
+        | Happening::Intermittent(..)
         | Happening::Partitioned(_)
         | Happening::Isolated(_)
         | Happening::AllHealed

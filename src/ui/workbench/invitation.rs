@@ -35,7 +35,7 @@ fn to_crash(context: &RunContext) -> Html {
 
 /// A finger cannot hover, so a touch screen is told for longer what a tap does.
 fn is_due(context: &RunContext) -> bool {
-    let has_cut = context.arrangement.cut.is_some() || !context.view.cuts.is_empty();
+    let has_cut = context.arrangement.cut.is_some() || context.menus().has_broken_links();
     let is_new = context.view.is_untouched
         || context.has_few_actions() && (context.has_phone_frame() || is_touch_screen());
     let shows_ring = context.arrangement.main_view == MainView::Cluster;

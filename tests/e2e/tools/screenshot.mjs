@@ -40,6 +40,25 @@ at = "600ms"
 crash = "leader"
 `;
 
+const LINKS = `title = "Four kinds of link"
+until = "2s"
+step = [
+  { at = "500ms", cut = { between = ["S1", "S3"] } },
+  { cut = { from = "S4", to = "S5" } },
+  { link = { between = ["S1", "S2"], latency = "60ms" } },
+  { at = "520ms", intermittent = { between = ["S2", "S3"], period = "200ms" } },
+]`;
+const PROXY = `title = "The proxy looks for the leader"
+nodes = 3
+until = "2s"
+step = [
+  { auto_retry = true },
+  { proxy = { reads = "followers" } },
+  { at = "400ms", request = { put = "x", value = "1", beside = "S3" } },
+  { at = "590ms", crash = "S3" },
+  { at = "600ms", request = { put = "x", value = "2", beside = "S3" } },
+]`;
+
 const { open, close } = await start();
 const file = (name) => path.join(ROOT, "docs", "pictures", name);
 
@@ -135,6 +154,16 @@ async function partition(page) {
   await stand(page, 560_000);
   await choose(page, leader, words.askWhy);
   await photograph(page, "partition");
+}
+
+async function links(page) {
+  await stand(page, 620_000, LINKS);
+  await photograph(page, "links");
+}
+
+async function proxy(page) {
+  await stand(page, 608_000, PROXY);
+  await photograph(page, "proxy");
 }
 
 /** The numbers are those of the table in docs/lab.md. */
@@ -254,7 +283,8 @@ async function presentation(page) {
 }
 
 const PICTURES = {
-  film, lesson, challenge, exam, partition, lab, timers, metrics, spacetime, whatIf, presentation, rules, yourRaft, grading,
+  film, lesson, challenge, exam, partition, links, proxy, lab, timers, metrics, spacetime, whatIf, presentation,
+  rules, yourRaft, grading,
 };
 
 const asked = process.argv.slice(2);

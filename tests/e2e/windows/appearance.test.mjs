@@ -296,7 +296,7 @@ walk("a message offers its actions in a card or menu", async (page) => {
 });
 
 walk("terms are explained and the focus returns", async (page) => {
-  // The proxy appears with its first operation.
+  // The proxy appears only in a run that uses it.
   await stand(page, HALF_WAY_US, `${SLOW}\n[[step]]\nat = "1ms"\nput = { key = "x", value = "1" }`);
   for (const [term, means] of [["proxy", /routes the clients/], ["candidate", /votes/]]) {
     await page.locator(`.stage [data-term=${term}]`).first().hover();

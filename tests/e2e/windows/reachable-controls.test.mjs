@@ -103,14 +103,15 @@ walk("clients and hints cover nothing", async (page) => {
   await stand(page, 1_000_000);
   await fromMore(page, words.beginLoad);
   await stand(page, 2_000_000);
-  await page.getByRole("img", { name: /^proxy · 3 clients/ }).waitFor();
+  await page.getByRole("img", { name: "load: keeps asking" }).waitFor();
+  await page.getByRole("img", { name: /^proxy: thinks S\d leads$/ }).waitFor();
 
   await stand(page, 1_000_000, WRITE);
   await node(page, await newLeader(page)).click();
   await stand(page, 1_010_000);
   await page.evaluate(() => (document.documentElement.requestFullscreen = () => {}));
   await fromMenu(page, words.fullScreen);
-  await page.locator(".presentation").getByRole("img", { name: /^client .*x=1.*plans to try S\d/ }).waitFor();
+  for (const name of [/^client c1: writes x=1/, /^proxy: waits for S\d/]) await page.locator(".presentation").getByRole("img", { name }).waitFor();
   for (const id of SERVERS) await isFree(node(page, id));
   await page.keyboard.press("Escape");
 

@@ -35,11 +35,32 @@ async function isReadable(page, where) {
   });
 }
 
+const BROKEN_LINKS = `title = "T"
+step = [
+  { at = "500ms", cut = { between = ["S1", "S3"] } },
+  { cut = { from = "S4", to = "S5" } },
+  { link = { between = ["S1", "S2"], latency = "60ms", loss = 0.3 } },
+  { intermittent = { between = ["S2", "S5"], period = "800ms" } },
+]`;
+const PROXY_SEARCHES = `title = "T"
+nodes = 3
+step = [
+  { auto_retry = true },
+  { proxy = { reads = "followers" } },
+  { at = "590ms", crash = "S3" },
+  { at = "600ms", request = { put = "x", value = "1", beside = "S3" } },
+]`;
+
 for (const locale of ["en", "es"]) {
   for (const [device, windows, options] of [["a large window", [LAPTOP, PROJECTOR], {}], ["a phone", PHONES, TOUCH]]) {
     walk(`no word covers another or a server on ${device}, also in a partition: ${locale}`, async (page) => {
       for (const viewport of windows) {
         await page.setViewportSize(viewport);
+        for (const [name, scenario] of Object.entries({ BROKEN_LINKS, PROXY_SEARCHES })) {
+          await runUntil(page, 680_000, scenario);
+          await isReadable(page, `${name} at ${viewport.width}`);
+        }
+
         for (const servers of [3, 5, 7, 9]) {
           const where = `${servers} servers at ${viewport.width}`;
           await runUntil(page, 0, `title = "T"\nuntil = "60s"\nnodes = ${servers}`);

@@ -137,7 +137,7 @@ walk("keys write, crash the leader and restart all; fields take what is typed; a
   await page.keyboard.type("0\n7");
   await page.keyboard.press("Escape");
   await counts(button(page, /of messages lost/), 0);
-  assert.equal(await loss.inputValue(), "0");
+  await eventually(async () => assert.equal(await loss.inputValue(), "0"));
   await page.keyboard.press("Escape");
   await counts(panel, 0);
 

@@ -176,7 +176,9 @@ walk("three servers with retries serve their client through crashes, without Ret
 
   await page.goto(`${url}#lab/three`);
   await loaded(page);
-  await reads(said(page), /Client A does a proxy's work: it retries by itself, and reads from followers/);
+  await reads(said(page), /The proxy finds the leader, retries by itself, and reads from followers/);
+  const proxy = (name) => page.getByRole("img", { name }).waitFor();
+  await proxy("proxy: ready");
   await stand(page, 1_000_000);
   await write(page, "data1", "hola");
   await ends(/saved/);
@@ -188,6 +190,8 @@ walk("three servers with retries serve their client through crashes, without Ret
   // The leader crashes before a write, and then during one.
   await button(page, words.crashLeader).click();
   await write(page, "data1", "before");
+  await pass(page, 5);
+  await proxy(/^proxy: tries S1, last try: S3, no connection$/);
   await ends(/before\s.*saved/);
   await click(await roles("down"));
   await pass(page, 1_000);
@@ -201,8 +205,7 @@ walk("three servers with retries serve their client through crashes, without Ret
   const [one, other] = await roles("follower");
   await click([one]);
   await read();
-  // A client that finds its follower down asks the next server, which may be the leader.
-  await ends(new RegExp(`during, from (?!${one})S\\d`));
+  await ends(new RegExp(`during, from ${other}`));
   await click([other]);
   await read();
   await pass(page, 1_000);

@@ -138,6 +138,13 @@ walk("the stage responds to hover, clicks and arrow keys", async (page) => {
   await page.getByRole("menuitem", { name: "Cut both directions" }).click();
   await button(page, /^Undo/).first().waitFor();
   await reads(page.locator(".narration"), /cut at S2 ↔ S3/);
+  await eventually(async () => assert((await texts(page)).includes("S2 × S3")));
+  assert.match(await description(page, "S2"), /Its messages do not reach S3\./);
+
+  await page.mouse.click(...(await between(page, "S3", "S4")));
+  await page.getByRole("menuitemradio", { name: /^Down and up every 800.ms$/ }).click();
+  await reads(page.locator(".narration"), /intermittent at S3 ↔ S4/);
+  await eventually(async () => assert.match((await texts(page)).join("|"), /S3 × S4\|down and up\|every 800.ms/));
 
   await node(page, "S5").focus();
   await page.keyboard.press("ArrowRight");
@@ -311,7 +318,7 @@ walk("time stands at the overwrite, and its message rests beside the receiver", 
   await button(page, "S2: accepts, overwrites from entry 3. Why?").waitFor();
   assert((await writings(page)).every(({ text }) => !text.startsWith("AppendEntries")));
 
-  await page.mouse.click(...(await between(page, "S5", "S2", 0.7)));
+  await page.mouse.click(...(await between(page, "S5", "S2", 0.78)));
   await reads(page.locator("#answer"), /S2 gets AppendEntries from S5/);
   await becomes(page, "S2", "follower");
 

@@ -2,7 +2,7 @@
 //! always fit between them.
 
 use flotilla_raft::{NodeId, NodeSet};
-use flotilla_simulator::sim::{Happening, Server, World};
+use flotilla_simulator::sim::{Happening, IntermittentStep, Server, World};
 use flotilla_text::i18n::{Lang, say};
 use itertools::join;
 
@@ -79,6 +79,14 @@ pub(super) fn network_change(world: &World, lang: Lang) -> Option<String> {
             }
             Happening::Isolated(servers) => say!(lang, "isolate {servers}", servers),
             Happening::AllHealed | Happening::ChaosEnded => say!(lang, "heal"),
+            Happening::Intermittent(from, to, step) if step != IntermittentStep::Ends => {
+                let links = link(from, to, Happening::Intermittent(to, from, step));
+                if step == IntermittentStep::ComesUp {
+                    say!(lang, "{links} comes up", links)
+                } else {
+                    say!(lang, "{links} goes down", links)
+                }
+            }
             Happening::LinkCut(from, to) => {
                 let links = link(from, to, Happening::LinkCut(to, from));
                 say!(lang, "cut {links}", links)

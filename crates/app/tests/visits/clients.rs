@@ -356,7 +356,7 @@ fn step_to_the_reply_of_a_far_client_tells_that_reply() {
 }
 
 #[test]
-fn only_client_a_is_the_proxy_and_a_cut_can_strand_it() {
+fn only_client_a_has_the_proxy_and_a_cut_can_strand_it() {
     let mut tab = Tab::new();
     tab.visit("lab/three");
     tab.run_for(1_000);
@@ -366,7 +366,7 @@ fn only_client_a_is_the_proxy_and_a_cut_can_strand_it() {
     tab.run_for(1_000);
 
     let clients = tab.app.session().view().clients;
-    let proxies = Vec::from_iter(clients.iter().map(|client| client.is_proxy));
+    let proxies = Vec::from_iter(clients.iter().map(|client| client.has_proxy));
     assert_eq!(proxies, [true, false]);
 
     let new = world(&tab).leader().unwrap();
@@ -403,7 +403,7 @@ fn opened_file_gets_a_client_beside_its_proxy() {
     tab.run_for(2_000);
     write(&mut tab, "1");
     let client = tab.app.session().scene(None).client.unwrap();
-    assert!(client.has_seat);
+    assert!(client.has_placeless);
     assert_eq!(client.placed.unwrap().len(), 1);
 }
 

@@ -53,7 +53,7 @@ fn notes(tab: &Tab) -> Vec<String> {
 /// All that the page draws and says. The ring, its tips and its descriptions come from the servers of the scene.
 fn picture(tab: &Tab) -> (Knowledge, Vec<SceneServer>, Vec<NodeSet>, Vec<String>) {
     let scene = tab.app.session().known_scene().unwrap();
-    assert!(scene.flights.is_empty() && scene.cuts.is_empty() && scene.client.is_none());
+    assert!(scene.flights.is_empty() && scene.links.is_empty() && scene.client.is_none());
 
     let knowledge = knowledge(tab);
     let mut words = notes(tab);

@@ -45,7 +45,7 @@ fn assert_tells(session: &Session, words: &str, first_reason: &str, rule: Princi
     why
 }
 
-fn lab_of_address(address: &str) -> Session {
+pub fn lab_of_address(address: &str) -> Session {
     let mut tab = Tab::open(&Rc::default(), address);
     tab.run_for(1_000);
     tab.app.session().clone()

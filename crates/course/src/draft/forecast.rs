@@ -108,6 +108,9 @@ fn premises(run: &Run, lang: Lang) -> String {
     if world.in_chaos() {
         sentences.push(say!(lang, "Random faults are on."));
     }
+    if world.intermittent_link().is_some() {
+        sentences.push(say!(lang, "A link is intermittent."));
+    }
     paragraph(sentences, lang)
 }
 

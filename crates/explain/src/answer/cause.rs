@@ -41,9 +41,11 @@ impl Cause {
     pub fn step(&self) -> Option<usize> {
         match self.occasion?.initiator {
             Initiator::Step(index) => Some(index),
-            Initiator::Program | Initiator::RandomFault | Initiator::Start | Initiator::Servers => {
-                None
-            }
+            Initiator::Program
+            | Initiator::RandomFault
+            | Initiator::IntermittentLink
+            | Initiator::Start
+            | Initiator::Servers => None,
         }
     }
 

@@ -54,7 +54,13 @@ impl Cause {
         match self.occasion.map(|occasion| occasion.initiator) {
             Some(Initiator::RandomFault) => say!(lang, "A random fault: {event}", event),
             Some(Initiator::Start) => say!(lang, "From the start: {event}", event),
-            Some(Initiator::Step(_) | Initiator::Program | Initiator::Servers) | None => event,
+            Some(
+                Initiator::Step(_)
+                | Initiator::Program
+                | Initiator::IntermittentLink
+                | Initiator::Servers,
+            )
+            | None => event,
         }
     }
 

@@ -11,12 +11,12 @@ use super::silence::ended_reign;
 use crate::facts::{BlamedFaults, Holdup, MessageRoute, current_leader};
 use crate::observed::{CutBy, FaultKind};
 use crate::period::Period;
-use crate::wording::{CauseNote, Principle, Reason, Several, TheClient};
+use crate::wording::{Capital, CauseNote, Principle, Reason, Searcher, Several, TheClient};
 
 /// Sums up a search, with one sentence for each kind of setback. `None` if the request needed no search.
 pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     let trail = why.world.trail(request)?;
-    let client = TheClient::of(request, why.world).0?;
+    let searcher = Searcher::of(request, why.world)?;
     let mut reasons = Vec::new();
     for &(finding, at) in &trail.findings {
         let server = finding.server();
@@ -24,20 +24,20 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
         let reason = match finding {
             ClientFinding::Down(_) | ClientFinding::Crashed(_) => {
                 why.rest_on_last(FaultKind::Down(server), at);
-                Reason::FoundDown(client, named, request)
+                Reason::FoundDown(Capital(searcher), named, request)
             }
             ClientFinding::Unreachable(_) => {
                 rest_on_cuts(why, trail.beside, server, Time(at.0 - CONNECT_TIMEOUT.0));
-                Reason::FoundCutOff(client, named, request)
+                Reason::FoundCutOff(searcher, named, request)
             }
             ClientFinding::Silent(_) => {
                 rest_on_present(why, FaultKind::Paused(server), at);
                 why.silently(|why| elections::no_successor(why, server));
-                Reason::FoundSilent(client, named, request)
+                Reason::FoundSilent(Capital(searcher), named, request)
             }
             ClientFinding::NoHint(_) => Reason::FoundNoHint(named, request),
             ClientFinding::UselessHint { by, leader } => {
-                Reason::FoundUselessHint(client, by, leader, request)
+                Reason::FoundUselessHint(searcher, by, leader, request)
             }
             ClientFinding::Hint { by, leader } => Reason::WasPointed(by, leader, request),
             ClientFinding::Served(_) | ClientFinding::SteppedDown(_) => continue,
@@ -111,12 +111,12 @@ pub(super) fn loss(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     let trail = why.world.trail(request)?;
     let (leg, cause, at) = trail.lost.as_ref()?;
     let server = leg.server()?;
-    let client = TheClient::of(request, why.world).0?;
+    let searcher = Searcher::of(request, why.world)?;
 
     why.say(if leg.has_result() {
-        Reason::ResultWasLost(client, server, request)
+        Reason::ResultWasLost(searcher.client, server, request)
     } else {
-        Reason::LegWasCut(client, server, request)
+        Reason::LegWasCut(searcher, server, request)
     });
     why.rest_on_request(request);
     if *cause == LossCause::Cut {

@@ -4,7 +4,7 @@ use flotilla_raft::{AppendResult, HardState, InstallResult, NodeId, NodeSet, Ref
 use flotilla_simulator::scenario::probability;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
-    ClientEvent, Happening, Importance, Leg, LegEnd, MessageHead, MessageSummary,
+    ClientEvent, Happening, Importance, IntermittentStep, Leg, LegEnd, MessageHead, MessageSummary,
     NetworkConditions, NodeChange, OperationFailure, OperationStep, Outcome, SpanRange, World,
 };
 use flotilla_text::i18n::Lang;
@@ -174,6 +174,14 @@ fn fields(happening: &Happening, world: &World, map: &mut ObjectWriter) {
 
         Happening::LinkCut(from, to) => put!(map, what: "link-cut", from, to),
         Happening::LinkHealed(from, to) => put!(map, what: "link-healed", from, to),
+        Happening::Intermittent(from, to, step) => match step {
+            IntermittentStep::Begins(period) => {
+                put!(map, what: "intermittent-began", from, to, period_us: period.0);
+            }
+            IntermittentStep::GoesDown => put!(map, what: "intermittent-down", from, to),
+            IntermittentStep::ComesUp => put!(map, what: "intermittent-up", from, to),
+            IntermittentStep::Ends => put!(map, what: "intermittent-ended", from, to),
+        },
         Happening::Link {
             from,
             to,

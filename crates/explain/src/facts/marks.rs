@@ -117,7 +117,7 @@ pub fn followers(world: &World, server: &Server) -> NodeSet {
     let id = server.id();
     let term = server.hard_state().current_term;
     let followers = world.servers().iter().filter(|other| {
-        let hears = other.id() != id && other.is_up() && world.carries(id, other.id());
+        let hears = other.id() != id && other.is_up() && world.delivers(id, other.id());
         hears && other.hard_state().current_term == term
     });
     followers.map(Server::id).collect()

@@ -65,9 +65,9 @@ impl ElectionLoopWatch {
     /// `None` unless the server's timeout begins another troubled term.
     fn count(&mut self, server: &Server, run: Observers<'_>) -> Option<()> {
         let world = run.world;
-        // A lesson may ask for the cause, random faults change it, and a recorded run does not show it.
+        // A lesson may ask for the cause, random faults and intermittent links change it, and a recorded run does not show it.
         if run.is_lesson
-            || world.in_chaos()
+            || world.has_changing_faults()
             || world.coverage().is_some()
             || !is_heard(server, world)
         {

@@ -3,7 +3,8 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Term};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
-    Happening, OperationFailure, OperationRecord, OperationStep, Outcome, Server, World,
+    Happening, IntermittentStep, OperationFailure, OperationRecord, OperationStep, Outcome, Server,
+    World,
 };
 use flotilla_text::i18n::Translated;
 use itertools::join;
@@ -93,8 +94,9 @@ fn line_of(happening: &Happening, world: &World) -> Option<Line> {
         Happening::Isolated(node) => Some(Line::Isolated(node)),
         Happening::Partitioned(ref groups) => partitioned(groups, world),
         Happening::AllHealed => Some(Line::Healed),
-        Happening::LinkCut(..) => links(world, true).map(Line::Cut),
-        Happening::LinkHealed(..) => links(world, false).map(Line::Mended),
+        Happening::LinkCut(..) | Happening::LinkHealed(..) | Happening::Intermittent(..) => {
+            of_links(world)
+        }
         Happening::ChaosBegan => Some(Line::Chaos),
         Happening::ChaosEnded => Some(Line::ChaosEnds),
         _ => None,
@@ -114,10 +116,10 @@ fn partitioned(groups: &[NodeSet], world: &World) -> Option<Line> {
     Some(Line::Partitioned(join(groups, " | ")))
 }
 
-/// The links that somebody has just cut, or mended: `S1 ↔ S2, S3 → S4`. `None`: the cut is part of a
-/// partition, an isolation or chaos, which has a line of its own.
-fn links(world: &World, cut: bool) -> Option<String> {
-    let mut ways = Vec::new();
+/// `None` if the links have changed in a partition, an isolation or chaos, which has a line of its own.
+fn of_links(world: &World) -> Option<Line> {
+    let mut changed = Vec::new();
+    let mut turn = None;
     for happening in world.happenings() {
         match *happening {
             Happening::Partitioned(_)
@@ -125,12 +127,39 @@ fn links(world: &World, cut: bool) -> Option<String> {
             | Happening::AllHealed
             | Happening::ChaosBegan
             | Happening::ChaosEnded => return None,
-            Happening::LinkCut(from, to) if cut => ways.push((from, to)),
-            Happening::LinkHealed(from, to) if !cut => ways.push((from, to)),
+            Happening::LinkCut(from, to) | Happening::LinkHealed(from, to) => {
+                changed.push((from, to));
+            }
+            Happening::Intermittent(from, to, step) => {
+                changed.push((from, to));
+                turn = world
+                    .intermittence(from, to)
+                    .map(|state| (step, state.phase()));
+            }
             _ => {}
         }
     }
 
+    changed.dedup();
+    let &(from, to) = changed.first()?;
+    Some(match turn {
+        Some((IntermittentStep::Begins(_), phase)) => {
+            Line::Intermittent(link_names(&changed), phase)
+        }
+        Some((IntermittentStep::ComesUp, phase)) => {
+            // A partition may keep some of them cut.
+            changed.retain(|&(from, to)| world.carries(from, to));
+            changed.first()?;
+            Line::ComesUp(link_names(&changed), phase)
+        }
+        Some(_) => Line::GoesDown(link_names(&changed)),
+        None if world.carries(from, to) => Line::Mended(link_names(&changed)),
+        None => Line::Cut(link_names(&changed)),
+    })
+}
+
+/// `S1 ↔ S2, S3 → S4`.
+fn link_names(ways: &[(NodeId, NodeId)]) -> String {
     // A link that changes in both directions is named once.
     let names = ways.iter().filter_map(|&(from, to)| {
         if ways.contains(&(to, from)) {
@@ -139,7 +168,7 @@ fn links(world: &World, cut: bool) -> Option<String> {
             Some(format!("{from} → {to}"))
         }
     });
-    Some(join(names, ", "))
+    join(names, ", ")
 }
 
 pub(super) fn of_operation(

@@ -83,7 +83,7 @@ pub struct Narration {
     pub question: Option<WhyQuestion>,
     /// The latest headline that had a question.
     pub last_question: Option<HeadlineQuestion>,
-    /// A second sentence: about the same hop at a stop of *Step*, or about the client that a cut adds.
+    /// A second sentence: about the same hop at a stop of *Step*, about the client that a cut adds, or about the proxy.
     pub addition: Option<Arc<Sentence>>,
     /// Empty for a recorded run, which has its own report.
     pub story: RunStory,
@@ -179,9 +179,16 @@ impl Narration {
         narration
     }
 
-    /// The same narration, which also introduces the last client that the cut of its headline has added.
+    /// The same narration, which also introduces the last client that the cut of its headline has added, or names the server
+    /// that the proxy tries for the request of its headline.
     #[must_use]
-    pub fn with_new_client(mut self, world: &World) -> Self {
+    pub fn with_clients(mut self, world: &World) -> Self {
+        if let Sentence::Line(Line::Writes(..) | Line::StartsRead(..) | Line::Asks(..)) =
+            *self.sentence
+            && let Some(line) = lab_clients::first_attempt(self.at, world)
+        {
+            self.addition = Some(Arc::new(line.into()));
+        }
         if matches!(self.sentence.topic(), Some(Topic::Partition | Topic::Cut))
             && let Some(client) = world.lab_clients().skip(self.clients_before).last()
         {

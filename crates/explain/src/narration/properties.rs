@@ -18,7 +18,7 @@ pub(super) struct Properties<'a> {
     pub weight: Weight,
     /// It tells a result that concerns the whole cluster, such as a new leader or a commit.
     pub is_outcome: bool,
-    /// A server has failed one of the lab's clients.
+    /// A server has failed one of the lab's clients, which is less important than an election. The proxy's setbacks are not.
     pub is_setback: bool,
     /// It is a detail that would hide the headline about its cause.
     pub is_only_for_story: bool,
@@ -176,7 +176,8 @@ impl<'a> Properties<'a> {
 
             // The network.
             Isolated(_) | Partitioned(_) => routine().begins(Topic::Partition),
-            Cut(_) => routine().begins(Topic::Cut),
+            GoesDown(_) | ComesUp(..) => routine(),
+            Cut(_) | Intermittent(..) => routine().begins(Topic::Cut),
             Mended(_) | Healed | ChaosEnds => routine().begins(Topic::Healing),
             Chaos => routine().begins(Topic::Chaos),
             DroppedAppend(..) | DroppedHeartbeat(..) | DroppedReply(..) | DroppedVote(..) => {
@@ -225,6 +226,12 @@ impl<'a> Properties<'a> {
 
             // The lab's clients.
             LeavesSilent(..) => milestone().setback(),
+            ProxyTries(..) | ProxyFindsDown(..) | ProxyCannotConnect(..) | ProxyTriesAgain(..) => {
+                routine()
+            }
+            GetsNoHint(searcher, ..) | GetsUselessHint(searcher, ..) if searcher.is_proxy => {
+                routine()
+            }
             FindsDown(..) | CannotConnect(..) | GetsNoHint(..) | GetsUselessHint(..) => {
                 routine().setback()
             }

@@ -234,6 +234,9 @@ impl WhyQuestion {
                 Self::Unserved(record.asked_of.or(record.direct)?, request)
             }
             FindsDown(.., request)
+            | ProxyFindsDown(.., request)
+            | ProxyCannotConnect(.., request)
+            | ProxyTriesAgain(_, request)
             | CannotConnect(.., request)
             | LeavesSilent(.., request)
             | GetsHint(.., request)
@@ -286,8 +289,9 @@ impl WhyQuestion {
             // These only repeat an action.
             Writes(..) | StartsRead(..) | Asks(..) | RequestsWrite(_) | RequestsRead(_)
             | Requests(_) | Retries(..) | DiskHangs(_) | DiskGoesOn(_) | Cut(_) | Mended(_)
-            | Chaos | ChaosEnds | DroppedAppend(..) | DroppedHeartbeat(..) | DroppedReply(..)
-            | DroppedVote(..) | Event(_) => return None,
+            | Intermittent(..) | GoesDown(_) | ComesUp(..) | ProxyTries(..) | Chaos | ChaosEnds
+            | DroppedAppend(..) | DroppedHeartbeat(..) | DroppedReply(..) | DroppedVote(..)
+            | Event(_) => return None,
             RecordedVote(..) | RecordedLeader(..) | RecordedAppend(..) | RecordedRemoval(..)
             | RecordedCommit(..) => return None,
             Beat(_) | BeatOfStored(..) | BeatOfCommitted(..) => return None,

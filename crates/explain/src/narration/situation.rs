@@ -2,7 +2,7 @@
 
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::check::Count;
-use flotilla_simulator::sim::{ClientLetter, Probability, RequestState, Server, World};
+use flotilla_simulator::sim::{Probability, RequestState, Server, World};
 use flotilla_text::i18n::{Lang, catalogue, say};
 
 use super::{Narration, WhyQuestion};
@@ -12,8 +12,8 @@ use crate::facts::{
 };
 use crate::observed::majority::log_end;
 use crate::wording::{
-    Capital, ElectionLoopCause, InWords, LinkDirection, RunningShare, Several, Share, TheClient,
-    WriteName,
+    Capital, ElectionLoopCause, InWords, LinkDirection, RunningShare, Searcher, Several, Share,
+    TheClient, WriteName,
 };
 
 catalogue! {
@@ -32,7 +32,7 @@ catalogue! {
         OutcomeUnknown(leader: NodeId, client: Capital, write: WriteName, _request: u64): "{leader} leads. {client} does not know the outcome of {write}.";
         /// `count` is at least 2.
         NoResults(leader: NodeId, count: usize, _oldest: u64): "{leader} leads. {count} writes have no result.";
-        Unreached(leader: NodeId, client: ClientLetter, _request: u64): "{leader} leads, but client {client} cannot reach it.";
+        Unreached(leader: NodeId, searcher: Searcher, _request: u64): "{leader} leads, but {searcher} cannot reach it.";
         Down(leader: NodeId, servers: Several): "{leader} leads. {servers} is down." | "{leader} leads. {servers} are down." for servers;
         Paused(leader: NodeId, servers: Several): "{leader} leads. {servers} is paused." | "{leader} leads. {servers} are paused." for servers;
         CutOff(leader: NodeId, servers: Several):
@@ -238,9 +238,9 @@ impl Situation {
             if needs_retry(request, world) {
                 return Self::of_missing_results(leader, world);
             }
-            let letter = TheClient::of(request, world).0;
-            let letter = letter.filter(|_| Holdup::of(request, world) == Some(Holdup::NoLeader))?;
-            Some(Self::Unreached(leader, letter, request))
+            let searcher = Searcher::of(request, world)?;
+            let finds_no_leader = Holdup::of(request, world) == Some(Holdup::NoLeader);
+            finds_no_leader.then_some(Self::Unreached(leader, searcher, request))
         })
     }
 

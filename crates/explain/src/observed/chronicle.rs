@@ -6,8 +6,8 @@ use std::sync::Arc;
 use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term, Time};
 use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{
-    Action, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX, Server,
-    SpanRange, World,
+    Action, ClockRate, Happening, IntermittentStep, LossCause, OperationStep, Probability,
+    REQUESTS_MAX, Server, SpanRange, World,
 };
 
 use super::backlog::{Backlogs, ForgottenCommit};
@@ -131,7 +131,12 @@ impl Chronicle {
         }
 
         self.is_delayed_arrival = false;
-        let fault = Occasion::now(world, action.unwrap_or(Initiator::RandomFault));
+        let unprompted = if world.has_turned_links() {
+            Initiator::IntermittentLink
+        } else {
+            Initiator::RandomFault
+        };
+        let fault = Occasion::now(world, action.unwrap_or(unprompted));
         for happening in world.happenings() {
             match *happening {
                 Happening::WillLoseReply(beside) => {
@@ -263,6 +268,16 @@ impl Chronicle {
             Happening::Partitioned(_) => {
                 self.last_partition = Some(occasion);
                 self.note_partition(world);
+            }
+            Happening::Intermittent(from, to, step) => {
+                let note = match step {
+                    IntermittentStep::Begins(_) | IntermittentStep::GoesDown => {
+                        Some(CauseNote::WentDown(from, to))
+                    }
+                    IntermittentStep::ComesUp => None,
+                    IntermittentStep::Ends => return,
+                };
+                faults.set(FaultKind::Cut(from, to, CutBy::Link), note, occasion);
             }
             Happening::LinkHealed(from, to) => {
                 for cut in FaultKind::cuts(from, to) {

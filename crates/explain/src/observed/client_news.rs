@@ -59,6 +59,8 @@ fn of_finding(
         }
         // The reason why a read waits says more than each of its timeouts.
         ClientFinding::Silent(_) => trail.is_retried,
+        // The picture shows each of the proxy's attempts, so each setback needs its sentence.
+        _ if world.has_proxy(trail.beside) => true,
         ClientFinding::UselessHint { .. }
         | ClientFinding::NoHint(_)
         | ClientFinding::Down(_)
@@ -71,7 +73,12 @@ fn of_finding(
         }
     };
 
-    if is_new && is_worth_telling {
+    // Once the proxy can reach a leader, the search of a write soon ends, so it may repeat a sentence.
+    let is_last_round = world.has_proxy(trail.beside)
+        && world.reaches_leader(trail.beside)
+        && !world.operation(request)?.operation.is_read()
+        && !trail.is_retried;
+    if (is_new || is_last_round) && is_worth_telling {
         return Some(ClientNews::Finding(finding));
     }
     world

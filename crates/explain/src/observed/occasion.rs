@@ -28,9 +28,11 @@ impl Occasion {
     pub(crate) const fn action(self) -> ActionId {
         match self.initiator {
             Initiator::Step(index) => ActionId::Step(index),
-            Initiator::Program | Initiator::RandomFault | Initiator::Start | Initiator::Servers => {
-                ActionId::Event(self.event)
-            }
+            Initiator::Program
+            | Initiator::RandomFault
+            | Initiator::IntermittentLink
+            | Initiator::Start
+            | Initiator::Servers => ActionId::Event(self.event),
         }
     }
 }

@@ -17,9 +17,10 @@ catalogue! {
         Resumed(server: NodeId): "{server} resumed.";
         Wiped(server: NodeId): "The disk of {server} was wiped.";
         Cut(from: NodeId, to: NodeId): "The link from {from} to {to} was cut.";
+        WentDown(from: NodeId, to: NodeId): "The intermittent link from {from} to {to} went down.";
         Isolated(server: NodeId): "{server} was cut off from all other servers.";
         Partitioned(group: Several, others: Several): "{group} was cut off from {others}." | "{group} were cut off from {others}." for group;
-        Healed(from: NodeId, to: NodeId): "The link from {from} to {to} was healed.";
+        Healed(from: NodeId, to: NodeId): "The link from {from} to {to} worked again.";
         SlowNetwork(latency: SpanRange): "Each message takes {latency}.";
         SlowLink(from: NodeId, to: NodeId, latency: SpanRange): "A message from {from} to {to} takes {latency}.";
         LossyNetwork(share: InWords<Probability>): "{share} of the messages are lost.";

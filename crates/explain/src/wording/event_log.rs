@@ -3,12 +3,13 @@
 use flotilla_raft::{MembershipChange, NodeId, Rule, Span};
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{
-    ClientEvent, ClientFinding, EventKind, Happening, Importance, LegEnd, Server, World,
+    ClientEvent, ClientFinding, EventKind, Happening, Importance, IntermittentStep, LegEnd, Server,
+    World,
 };
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
 use super::operations::OperationLine;
-use super::{Line, Say};
+use super::{Capital, Line, Say, Searcher};
 
 /// A line of the event log. It keeps the data for its sentence, so the reader can choose the language later.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -145,7 +146,7 @@ fn of_client(event: &ClientEvent, world: &World) -> Option<EventLineContent> {
             ..
         } => {
             return Some(worded(Line::CannotConnect(
-                letter(request)?,
+                Capital(Searcher::of(request, world)?),
                 server,
                 request,
             )));
@@ -197,7 +198,7 @@ fn importance_in_context(happening: &Happening, world: &World) -> Option<Importa
             matches!(next, Happening::SessionExpired { .. }).then_some(Importance::Silent)
         }
         Happening::LinkCut(..) | Happening::LinkHealed(..) => {
-            let is_covered = happenings.iter().any(covers_many_links);
+            let is_covered = happenings.iter().any(implies_link_changes);
             is_covered.then_some(Importance::Routine)
         }
         // The write to disk tells of a deletion without new entries.
@@ -213,9 +214,18 @@ fn importance_in_context(happening: &Happening, world: &World) -> Option<Importa
     }
 }
 
-const fn covers_many_links(happening: &Happening) -> bool {
+const fn implies_link_changes(happening: &Happening) -> bool {
     matches!(
         happening,
-        Happening::Partitioned(_) | Happening::Isolated(_) | Happening::AllHealed
+        Happening::Partitioned(_)
+            | Happening::Isolated(_)
+            | Happening::AllHealed
+            | Happening::Intermittent(
+                _,
+                _,
+                IntermittentStep::Begins(_)
+                    | IntermittentStep::GoesDown
+                    | IntermittentStep::ComesUp
+            )
     )
 }

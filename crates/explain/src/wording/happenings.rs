@@ -2,8 +2,8 @@
 
 use flotilla_raft::{NodeId, NodeSet, Span};
 use flotilla_simulator::sim::{
-    HOLD, Happening, LossCause, MessageHead, MessageSummary, NetworkConditions, NodeChange,
-    Probability, ReadFrom,
+    HOLD, Happening, IntermittentStep, LossCause, MessageHead, MessageSummary, NetworkConditions,
+    NodeChange, Probability, ReadFrom,
 };
 use flotilla_text::i18n::{Lang, list, paragraph, say, text};
 use itertools::join;
@@ -137,6 +137,7 @@ impl Say for Happening {
             Self::LinkHealed(from, to) => {
                 say!(lang, "The link from {from} to {to} is healed.", from, to)
             }
+            Self::Intermittent(from, to, step) => intermittent(*from, *to, *step, lang),
             Self::Link {
                 from,
                 to,
@@ -231,6 +232,30 @@ fn partitioned(groups: &[NodeSet], lang: Lang) -> String {
             lang,
             "The network is partitioned: {groups}.",
             groups = join(several, " | ")
+        ),
+    }
+}
+
+fn intermittent(from: NodeId, to: NodeId, step: IntermittentStep, lang: Lang) -> String {
+    match step {
+        IntermittentStep::Begins(period) => say!(
+            lang,
+            "The link from {from} to {to} goes down, and is now intermittent with a period of {period}.",
+            from,
+            to,
+            period
+        ),
+        IntermittentStep::GoesDown => {
+            say!(lang, "The link from {from} to {to} goes down.", from, to)
+        }
+        IntermittentStep::ComesUp => {
+            say!(lang, "The link from {from} to {to} comes up.", from, to)
+        }
+        IntermittentStep::Ends => say!(
+            lang,
+            "The link from {from} to {to} is no longer intermittent.",
+            from,
+            to
         ),
     }
 }

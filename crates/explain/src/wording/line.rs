@@ -6,7 +6,7 @@ use flotilla_text::i18n::{Translated, catalogue};
 
 use super::{
     Capital, ElectionLoopCause, EntryName, InWords, Needed, PreVoteGround, PreVoteOutcome,
-    Recovery, ServerGroup, Several, Share, TheClient,
+    Recovery, Searcher, ServerGroup, Several, Share, TheClient,
 };
 
 catalogue! {
@@ -280,6 +280,10 @@ catalogue! {
         Partitioned(groups: String): "The network is partitioned: {groups}. Messages stay within a group.";
         Cut(links: String): "The network is cut at {links}: no message gets through there.";
         Mended(links: String): "The network is healed at {links}: messages get through again.";
+        /// `links` is a list such as "S1 ↔ S2", here and below.
+        Intermittent(links: String, phase: Span): "The network is intermittent at {links}: down for {phase}, then up for as long, and so on.";
+        GoesDown(links: String): "The network goes down again at {links}.";
+        ComesUp(links: String, phase: Span): "Messages get through again at {links}, but only for {phase}.";
         Healed: "The network is healed: every link works again.";
         Chaos: "Random faults begin: servers crash and the network fails.";
         ChaosEnds: "The random faults end, and everything is healed.";
@@ -321,11 +325,11 @@ catalogue! {
         Writes(client: String, what: String): "Client {client} writes {what}.";
         StartsRead(client: String, key: String): "Client {client} asks to read {key}.";
         Asks(client: String, what: Translated): "Client {client} sends “{what}”.";
-        NoAnswer(server: NodeId, what: Translated): "{server} does not reply. The client sends “{what}” to another server.";
+        NoAnswer(server: NodeId, what: Translated): "{server} does not reply, so “{what}” goes to another server.";
         CrashedMeanwhile(server: NodeId, what: Translated):
-            "{server} crashed before it replied. The client sends “{what}” to another server.";
+            "{server} crashed before it replied, so “{what}” goes to another server.";
         Refuses(server: NodeId, what: Translated):
-            "{server} is down and refuses the connection. The client sends “{what}” to another server.";
+            "{server} is down and refuses the connection, so “{what}” goes to another server.";
         /// `what` is an operation, such as "write x=1", here and below.
         WaitsForLeader(what: Translated): "There is no leader, so “{what}” waits for one.";
         WaitsAtPaused(what: Translated, server: NodeId): "“{what}” waits, because {server} is paused.";
@@ -380,18 +384,24 @@ catalogue! {
         AlreadySaved(server: NodeId, write: String, _request: u64): "{server} recognises the retry of {write}, and replies that it has already taken effect.";
 
         // The lab's clients.
+        /// `searcher` is "client A" or "the proxy", here and below. At the beginning of the English sentence, it has a capital.
+        FindsDown(searcher: Capital<Searcher>, server: NodeId, _request: u64): "{searcher} finds {server} down, and looks for another server.";
+        CannotConnect(searcher: Capital<Searcher>, server: NodeId, _request: u64): "{searcher} cannot connect to {server}, and looks for another server.";
+        LeavesSilent(searcher: Capital<Searcher>, server: NodeId, _request: u64): "{searcher} has no reply from {server}, and looks for another server.";
+        GetsHint(searcher: Searcher, server: NodeId, leader: NodeId, _request: u64): "{server} points {searcher} to {leader}.";
+        GetsNoHint(searcher: Searcher, server: NodeId, _request: u64): "{server} knew no leader, so {searcher} pauses.";
+        GetsUselessHint(searcher: Searcher, server: NodeId, leader: NodeId, _request: u64):
+            "{server} names {leader}, but {searcher} has just tried {leader} in vain, and pauses.";
+        SearchesInVain(searcher: Capital<Searcher>, _request: u64): "{searcher} reaches no running leader. It keeps trying, with longer pauses.";
+        CutLoses(searcher: Searcher, server: NodeId, _request: u64): "A message between {searcher} and {server} is lost: that link lets nothing through.";
+        /// It follows a sentence such as "Client A writes x=1."
+        ProxyTries(server: NodeId, _request: u64): "The proxy tries {server}.";
+        ProxyFindsDown(server: NodeId, next: NodeId, _request: u64): "The proxy finds {server} down, so it tries {next}.";
+        ProxyCannotConnect(server: NodeId, next: NodeId, _request: u64): "The proxy cannot connect to {server}, so it tries {next}.";
+        ProxyTriesAgain(server: NodeId, _request: u64): "After its pause, the proxy tries {server}.";
         /// `client` is a letter, here and below.
-        FindsDown(client: ClientLetter, server: NodeId, _request: u64): "Client {client} finds {server} down, and looks for another server.";
-        CannotConnect(client: ClientLetter, server: NodeId, _request: u64): "Client {client} cannot connect to {server}, and looks for another server.";
-        LeavesSilent(client: ClientLetter, server: NodeId, _request: u64): "Client {client} has no reply from {server}, and looks for another server.";
-        GetsHint(client: ClientLetter, server: NodeId, leader: NodeId, _request: u64): "{server} points client {client} to {leader}.";
-        GetsNoHint(client: ClientLetter, server: NodeId, _request: u64): "{server} knew no leader, so client {client} pauses.";
-        GetsUselessHint(client: ClientLetter, server: NodeId, leader: NodeId, _request: u64):
-            "{server} names {leader}, but client {client} has just tried {leader} in vain, and pauses.";
-        SearchesInVain(client: ClientLetter, _request: u64): "Client {client} reaches no running leader. It keeps trying, with longer pauses.";
         WillLoseReply(client: ClientLetter): "The network will lose the next result on its way to client {client}.";
         ResultLost(client: ClientLetter, what: Translated, _request: u64): "The reply to “{what}” is lost, so client {client} still waits.";
-        CutLoses(client: ClientLetter, server: NodeId, _request: u64): "A message between client {client} and {server} is lost: that link lets nothing through.";
         ClientRetries(client: ClientLetter, write: String, _request: u64): "Client {client} retries {write}.";
         NewClient(client: ClientLetter, server: NodeId): "A new client, {client}, stands beside {server}.";
 

@@ -47,8 +47,8 @@ pub use numbers::ServerGroup;
 pub(crate) use operations::{client_name, quoted, shortened};
 pub use operations::{leg_words, on_one_line, short_form};
 pub use placeholders::{
-    Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, RunningShare, Several,
-    Share, TheClient, Voters,
+    Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, RunningShare, Searcher,
+    Several, Share, TheClient, Voters,
 };
 pub use pre_vote::{PreVoteGround, PreVoteOutcome};
 pub use principle::Principle;

@@ -84,7 +84,7 @@ impl Placeholder for TheClient {
 
 /// The same at the beginning of a sentence.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Capital(pub TheClient);
+pub struct Capital<Name = TheClient>(pub Name);
 
 impl Placeholder for Capital {
     fn in_lang(&self, lang: Lang) -> impl Display {
@@ -347,5 +347,53 @@ impl Placeholder for Awaited {
 impl PluralCount for Awaited {
     fn plural_count(&self) -> u64 {
         self.others.plural_count()
+    }
+}
+
+/// The one that looks for a server on behalf of one of the lab's clients: `the proxy`, or else `client A` itself.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Searcher {
+    pub client: ClientLetter,
+    pub is_proxy: bool,
+}
+
+impl Searcher {
+    /// `None` unless one of the lab's clients has sent the operation.
+    pub(crate) fn of(operation: u64, world: &World) -> Option<Self> {
+        let client = world.lab_client_of(operation)?;
+        Some(Self {
+            client: client.letter,
+            is_proxy: world.has_proxy(client.beside),
+        })
+    }
+}
+
+impl Placeholder for Searcher {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        if self.is_proxy {
+            say!(
+                lang,
+                /// Stands for "client A" within a sentence.
+                "the proxy"
+            )
+        } else {
+            TheClient(Some(self.client)).in_lang(lang).to_string()
+        }
+    }
+}
+
+impl Placeholder for Capital<Searcher> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        if self.0.is_proxy {
+            say!(
+                lang,
+                /// Stands for "Client A" at the beginning of a sentence.
+                "The proxy"
+            )
+        } else {
+            Capital(TheClient(Some(self.0.client)))
+                .in_lang(lang)
+                .to_string()
+        }
     }
 }

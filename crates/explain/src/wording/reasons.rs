@@ -13,8 +13,8 @@ use flotilla_simulator::sim::{
 use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};
 
 use super::{
-    Addressee, Awaited, Capital, InWords, Lapse, Needed, OnLinks, RunningShare, Several, Share,
-    Source, TheClient, Voters, WriteName,
+    Addressee, Awaited, Capital, InWords, Lapse, Needed, OnLinks, RunningShare, Searcher, Several,
+    Share, Source, TheClient, Voters, WriteName,
 };
 use crate::period::Period;
 
@@ -603,20 +603,20 @@ catalogue! {
 
         // The lab's clients.
         KnowsOnlyReplies(_operation: u64): "Nobody tells a client who the leader is, until it asks (§8).";
-        /// `client` is a letter, here and below.
-        FoundDown(client: ClientLetter, servers: Several, _operation: u64): "Client {client} found {servers} down.";
-        FoundCutOff(client: ClientLetter, servers: Several, _operation: u64): "No message got through between client {client} and {servers}.";
-        FoundSilent(client: ClientLetter, servers: Several, _operation: u64): "Client {client} had no reply from {servers} yet when it tried again.";
+        /// `searcher` is "client A" or "the proxy", and `client` is a letter, here and below.
+        FoundDown(searcher: Capital<Searcher>, servers: Several, _operation: u64): "{searcher} found {servers} down.";
+        FoundCutOff(searcher: Searcher, servers: Several, _operation: u64): "No message got through between {searcher} and {servers}.";
+        FoundSilent(searcher: Capital<Searcher>, servers: Several, _operation: u64): "{searcher} had no reply from {servers} yet when it tried again.";
         FoundNoHint(servers: Several, _operation: u64): "{servers} knew no leader." | "{servers} knew no leader." for servers;
-        FoundUselessHint(client: ClientLetter, server: NodeId, leader: NodeId, _operation: u64):
-            "{server} named {leader}, which client {client} had just tried in vain.";
+        FoundUselessHint(searcher: Searcher, server: NodeId, leader: NodeId, _operation: u64):
+            "{server} named {leader}, which {searcher} had just tried in vain.";
         WasPointed(server: NodeId, leader: NodeId, _operation: u64): "{server} refused the request, and named {leader}.";
         ResultWasLost(client: ClientLetter, server: NodeId, _operation: u64):
             "{server} executed the request, but the network lost its reply. Client {client} cannot tell that from a lost request (§8).";
-        LegWasCut(client: ClientLetter, server: NodeId, _operation: u64): "A message between client {client} and {server} was lost on a link that let nothing through.";
+        LegWasCut(searcher: Searcher, server: NodeId, _operation: u64): "A message between {searcher} and {server} was lost on a link that let nothing through.";
         RecognisedRetry(client: ClientLetter, server: NodeId, _operation: u64): "The session of client {client} showed {server} that it had already applied this write.";
         ReplyMayBeLost(client: ClientLetter): "The reply is on its way, but the network will lose the next result for client {client}.";
-        Searches(client: ClientLetter): "Client {client} is looking for a server that takes this request.";
+        Searches(searcher: Capital<Searcher>): "{searcher} is looking for a server that takes this request.";
         GaveUpRead(client: ClientLetter): "Client {client} got no result in time, and has given up this read.";
 
         // Clients' operations.

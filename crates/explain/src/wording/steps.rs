@@ -122,6 +122,7 @@ fn your_action(verb: &Verb, lang: Lang) -> Option<String> {
             groups = join(groups, " | ")
         ),
         Verb::Cut(links) => say!(lang, "You cut {links}.", links),
+        Verb::Intermittent { links, .. } => say!(lang, "You made {links} intermittent.", links),
         Verb::Request {
             operation: Operation::Get { key },
             node: Some(NodeSelector::Node(server)),
@@ -175,6 +176,7 @@ pub fn text_with_values(verb: &Verb, lang: Lang) -> String {
 fn values(verb: &Verb, lang: Lang) -> Vec<String> {
     let mut values = Vec::new();
     match *verb {
+        Verb::Intermittent { period, .. } => values.push(say!(lang, "period {period}", period)),
         Verb::Network(change)
         | Verb::Link {
             change: Some(change),
@@ -253,7 +255,7 @@ pub(crate) fn tells_its_effect(verb: &Verb) -> bool {
         | Verb::Isolate(servers)
         | Verb::Node { nodes: servers, .. } => is_named(servers),
         Verb::Partition(groups) => groups.iter().all(is_named),
-        Verb::Cut(links) | Verb::Heal(Some(links)) => {
+        Verb::Cut(links) | Verb::Heal(Some(links)) | Verb::Intermittent { links, .. } => {
             let (Links::Direction { from, to } | Links::Between(from, to)) = links;
             is_named(from) && is_named(to)
         }

@@ -15,6 +15,7 @@ catalogue! {
         Unsafe: "safety is violated, and some servers are down, paused or cannot reach each other";
         DiskHangs(server: NodeId): "the disk of {server} hangs";
         Cut(from: NodeId, to: NodeId): "the link from {from} to {to} is cut";
+        Intermittent(from: NodeId, to: NodeId): "the link from {from} to {to} is intermittent";
         Lossy: "the network loses messages";
         SlowElections(round: Span, timeout: Span):
             "the slowest link and the slowest disk, each counted twice, add up to {round}, and an election timeout can be as short as {timeout}";

@@ -144,6 +144,7 @@ pub const ALL_SETTINGS: &[Setting] = &[
         .label(text!("Latency between a client and its server")),
     setting(Clients, "proxy", "follow_hints", SettingKind::Switch(|c| &mut c.proxy.follow_hints)),
     setting(Clients, "proxy", "detect_down", SettingKind::Switch(|c| &mut c.proxy.detect_down)),
+    setting(Clients, "proxy", "leader_last", SettingKind::Switch(|c| &mut c.proxy.leader_last)),
     setting(Clients, "clients", "session_timeout", SettingKind::Span(|c| &mut c.clients.session_timeout))
         .label(text!("Idle time before a client session expires")),
     setting(Replication, "raft", "fast_backup", SettingKind::Switch(|c| &mut c.raft.fast_backup))

@@ -122,6 +122,11 @@ pub enum Verb {
         node: NodeSelector,
         lasts: Span,
     },
+    /// Links go down now, and are up for the second half of each period, until they are cut or healed.
+    Intermittent {
+        links: Links,
+        period: Span,
+    },
 }
 
 /// The part of a verb that names nodes.
@@ -167,9 +172,10 @@ impl Verb {
                 node: Some(node), ..
             } => Target::Node(node),
             Self::Partition(groups) => Target::Groups(groups),
-            Self::Cut(links) | Self::Heal(Some(links)) | Self::Link { links, .. } => {
-                Target::Links(links)
-            }
+            Self::Cut(links)
+            | Self::Intermittent { links, .. }
+            | Self::Heal(Some(links))
+            | Self::Link { links, .. } => Target::Links(links),
             Self::Drop(filter)
             | Self::Deliver(filter)
             | Self::Duplicate(filter)
@@ -208,7 +214,10 @@ impl Verb {
     }
 
     pub const fn cuts_network(&self) -> bool {
-        matches!(self, Self::Partition(_) | Self::Cut(_) | Self::Isolate(_))
+        matches!(
+            self,
+            Self::Partition(_) | Self::Cut(_) | Self::Isolate(_) | Self::Intermittent { .. }
+        )
     }
 
     /// `false` for a step that makes no event, and so belongs in no list of actions.
@@ -315,6 +324,13 @@ impl Verb {
                 Action::Partition(groups.collect::<Result<_, _>>()?)
             }
             Self::Cut(cut) => Action::Cut(links(cut, world)?),
+            Self::Intermittent {
+                links: those,
+                period,
+            } => Action::Intermittent {
+                links: links(those, world)?,
+                period: *period,
+            },
             Self::Heal(None) => Action::Heal(Heal::All),
             Self::Heal(Some(healed)) => Action::Heal(Heal::Links(links(healed, world)?)),
             Self::Drop(in_flight) => Action::Drop(filter(in_flight, world)?),
@@ -397,6 +413,7 @@ impl Verb {
             }
             Self::Cut(links) => say!(lang, "cut {links}", links),
             Self::Isolate(nodes) => say!(lang, "isolate {servers}", servers = names(nodes)),
+            Self::Intermittent { links, .. } => say!(lang, "make {links} intermittent", links),
             Self::Heal(None) => say!(lang, "heal"),
             Self::Heal(Some(links)) => say!(lang, "heal {links}", links),
 

@@ -119,6 +119,11 @@ pub enum Action {
         node: NodeId,
         lasts: Span,
     },
+    /// Links go down now, and are up for the second half of each period, until they are cut or healed.
+    Intermittent {
+        links: Vec<(NodeId, NodeId)>,
+        period: Span,
+    },
 }
 
 impl Action {
@@ -189,6 +194,7 @@ impl World {
                     self.cut(from, to);
                 }
             }
+            Action::Intermittent { links, period } => self.begin_intermittence(links, period),
             Action::Partition(groups) => self.partition(groups),
             Action::Isolate(id) => self.isolate(id),
             Action::Heal(Heal::All) => self.heal_all(),
@@ -269,7 +275,10 @@ impl World {
                 }
                 node.map_or(Ok(()), |id| self.must_exist(id))
             }
-            Action::Cut(links) | Action::Heal(Heal::Links(links)) | Action::Link { links, .. } => {
+            Action::Cut(links)
+            | Action::Intermittent { links, .. }
+            | Action::Heal(Heal::Links(links))
+            | Action::Link { links, .. } => {
                 for &(from, to) in links {
                     self.must_exist(from)?;
                     self.must_exist(to)?;

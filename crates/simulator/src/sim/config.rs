@@ -299,6 +299,9 @@ pub struct ProxyConfig {
     /// `true` if a node's machine reports that the process is down. `false` if the proxy notices
     /// this only by its timeout.
     pub detect_down: bool,
+    /// `true` if one of the lab's clients that reads from followers tries all of them before the leader. `false` if it tries
+    /// the servers in turn.
+    pub leader_last: bool,
 }
 
 impl ProxyConfig {
@@ -308,6 +311,7 @@ impl ProxyConfig {
         Self {
             follow_hints: true,
             detect_down: true,
+            leader_last: true,
             ..self
         }
     }
@@ -322,6 +326,7 @@ impl Default for ProxyConfig {
             latency: SpanRange::from_millis(2, 3),
             follow_hints: false,
             detect_down: false,
+            leader_last: false,
         }
     }
 }

@@ -15,10 +15,12 @@ const HELD_AGAIN_MAX: u32 = 256;
 
 impl World {
     pub(super) fn cut(&mut self, from: NodeId, to: NodeId) {
+        self.end_intermittence(from, to);
         self.change_barrier(from, to, |network| network.set_cut(from, to, true));
     }
 
     pub(super) fn heal(&mut self, from: NodeId, to: NodeId) {
+        self.end_intermittence(from, to);
         self.change_barrier(from, to, |network| network.set_cut(from, to, false));
         if !self.groups.is_empty() && !self.network.is_partitioned() {
             self.groups.clear();
@@ -59,7 +61,12 @@ impl World {
     }
 
     /// Cuts or heals a link. A link that is newly cut loses its messages.
-    fn change_barrier(&mut self, from: NodeId, to: NodeId, change: impl FnOnce(&mut Network)) {
+    pub(super) fn change_barrier(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        change: impl FnOnce(&mut Network),
+    ) {
         let carried = self.network.carries(from, to);
         change(&mut self.network);
         match (carried, self.network.carries(from, to)) {

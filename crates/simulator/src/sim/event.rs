@@ -13,6 +13,7 @@ use super::action::NodeChange;
 use super::clock::ClockRate;
 use super::config::{NetworkConfig, Probability, ReadFrom};
 use super::digest::Digest;
+use super::intermittence::IntermittentStep;
 use super::lab_clients::ClientEvent;
 use crate::sim::kv::{ClientId, SharedCommand};
 
@@ -133,6 +134,8 @@ pub enum Happening {
     WillLoseReply(NodeId),
     /// A step has given the server's running election timeout this length, on the server's clock.
     TimeoutChosen(NodeId, Span),
+    /// Concerns the link from the first node to the second. A `LinkCut` or `LinkHealed` follows if messages are affected.
+    Intermittent(NodeId, NodeId, IntermittentStep),
 }
 
 /// The identity of a snapshot.

@@ -145,9 +145,10 @@ impl Happening {
             }
             Self::Clock { node, .. } => (Node(node), Fault, Notable, &[]),
             Self::Isolated(node) => (Near(node), Fault, Notable, &[Standing]),
-            Self::LinkCut(from, to) | Self::LinkHealed(from, to) | Self::Link { from, to, .. } => {
-                (Link(from, to), Fault, Notable, &[Standing])
-            }
+            Self::LinkCut(from, to)
+            | Self::LinkHealed(from, to)
+            | Self::Intermittent(from, to, _)
+            | Self::Link { from, to, .. } => (Link(from, to), Fault, Notable, &[Standing]),
             Self::Network(_)
             | Self::Partitioned(_)
             | Self::AllHealed

@@ -1,5 +1,7 @@
 //! Operations and answers on their way between clients, proxy and nodes.
 
+use std::hash::{Hash, Hasher};
+
 use flotilla_raft::{NodeId, Refusal, Time};
 
 use super::config::SpanRange;
@@ -51,7 +53,7 @@ impl From<Result<Response, SessionExpired>> for OperationAnswer {
 }
 
 /// One hop of an operation or an answer. No leg is lost by chance.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Leg {
     pub id: u64,
     /// Number of the operation.
@@ -69,8 +71,19 @@ pub struct Leg {
     pub(super) session: Option<Time>,
     /// The server has recognised a retry, and repeats its reply.
     pub is_repeated: bool,
+    /// In a result from a follower, the leader that it knows.
+    pub(super) hint: Option<NodeId>,
     /// Its client has taken the attempt back from a closed connection.
     pub(super) is_withdrawn: bool,
+}
+
+/// The digest of a run takes its lost legs. It leaves out the hint, which follows from the rest of the run.
+impl Hash for Leg {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.id, self.operation, self.attempt, self.from, self.to).hash(state);
+        (&self.load, self.sent, self.arrives, self.cause).hash(state);
+        (self.session, self.is_repeated, self.is_withdrawn).hash(state);
+    }
 }
 
 impl Leg {

@@ -14,7 +14,9 @@ mod disk;
 mod disruption;
 mod event;
 mod facts;
+mod forwarding;
 mod host;
+mod intermittence;
 mod intervals;
 pub mod kv;
 mod lab_clients;
@@ -56,13 +58,14 @@ pub use event::{
 };
 pub use facts::{Aspect, EventKind, Importance, Site};
 pub use host::Host;
+pub use intermittence::{Intermittence, IntermittentStep, PERIOD_MIN};
 pub use lab_clients::{
     CONNECT_TIMEOUT, ClientEvent, ClientFinding, ClientLetter, LabClient, RequestTrail,
     SearchStatus, SearchWait, longest_pause,
 };
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::{Flight, HOLD};
-pub use proxy::{DeclineReason, DeclinedHint};
+pub use proxy::{Attempts, DeclineReason, DeclinedHint};
 pub use random::Stream;
 pub use recording::{
     Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, ObservedMessage,

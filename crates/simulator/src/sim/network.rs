@@ -1,10 +1,13 @@
 //! The network between the servers: its links, and the messages in flight on them.
 
+use std::collections::BTreeMap;
+
 use flotilla_raft::{Body, Message, NodeId, NodeSet, Span, Time};
 
 use super::action::NetworkChange;
 use super::config::NetworkConfig;
 use super::event::{EventId, MessageHead};
+use super::intermittence::Intermittence;
 use super::queue::Trigger;
 use super::random::Stream;
 use crate::sim::kv::SharedCommand;
@@ -122,6 +125,8 @@ pub(super) struct Network {
     nodes: usize,
     /// By sender, then by receiver.
     links: Vec<Link>,
+    /// By sender and receiver. Such a link is cut while it is down.
+    intermittent: BTreeMap<(NodeId, NodeId), Intermittence>,
     flights: Vec<Option<Flight>>,
     free: Vec<u32>,
     /// One bit for each slot, which is set if its message is held. A hold skips 64 such slots at a time.
@@ -137,6 +142,7 @@ impl Network {
             config,
             nodes: 0,
             links: Vec::new(),
+            intermittent: BTreeMap::new(),
             flights: Vec::new(),
             free: Vec::new(),
             held: Vec::new(),
@@ -436,6 +442,28 @@ impl Network {
         let link = self.link_mut(from, to);
         link.cut = cut;
         link.partitioned &= cut;
+    }
+
+    pub(super) fn intermittence(&self, from: NodeId, to: NodeId) -> Option<Intermittence> {
+        self.intermittent.get(&(from, to)).copied()
+    }
+
+    pub(super) fn intermittent_links(
+        &self,
+    ) -> impl Iterator<Item = ((NodeId, NodeId), Intermittence)> {
+        let links = self.intermittent.iter();
+        links.map(|(&link, &state)| (link, state))
+    }
+
+    /// Unlike a healed link, one that comes up stays in its partition.
+    pub(super) fn set_phase(&mut self, from: NodeId, to: NodeId, state: Intermittence) {
+        self.intermittent.insert((from, to), state);
+        self.link_mut(from, to).cut = state.is_down;
+    }
+
+    /// Returns `false` if the link was not intermittent.
+    pub(super) fn end_intermittence(&mut self, from: NodeId, to: NodeId) -> bool {
+        self.intermittent.remove(&(from, to)).is_some()
     }
 
     pub(super) fn is_partitioned(&self) -> bool {

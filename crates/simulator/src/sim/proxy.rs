@@ -10,6 +10,8 @@ use flotilla_raft::{Configuration, Node, NodeId, NodeSet, Refusal, Span, Time};
 
 use super::config::{ProxyConfig, ReadFrom};
 use super::digest::Digest;
+use super::forwarding::Forwarding;
+use super::lab_clients::ClientFinding;
 use super::legs::OperationAnswer;
 use crate::sim::kv::{Operation, SharedCommand};
 
@@ -28,6 +30,8 @@ struct OpenOperation {
     attempt: u32,
     last_asked: Option<NodeId>,
     awaits_answer: bool,
+    /// The outcome of the last attempt that has ended.
+    setback: Option<ClientFinding>,
     /// The answer times out, or the pause ends.
     next_try_at: Time,
     /// Nodes asked since the last pause.
@@ -39,6 +43,15 @@ struct OpenOperation {
     may_be_done: bool,
     /// From then on, the operation fails instead of pausing or opening a new session.
     gives_up_at: Time,
+}
+
+/// The state of the search for a server that takes an open operation.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Attempts {
+    /// The server of the present attempt. `None` in a pause.
+    pub present: Option<NodeId>,
+    /// The outcome of the last attempt that has ended.
+    pub setback: Option<ClientFinding>,
 }
 
 /// A node named a leader that the proxy did not ask.
@@ -81,6 +94,7 @@ pub(super) struct Proxy {
     pub(super) config: ProxyConfig,
     /// The node that the proxy believes to lead.
     leader: Option<NodeId>,
+    forwarding: Forwarding,
     /// Nodes that did not answer, each with the end of the suspicion.
     suspected: BTreeMap<NodeId, Time>,
     /// By operation number.
@@ -89,10 +103,11 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    pub(super) const fn new(config: ProxyConfig) -> Self {
+    pub(super) fn new(config: ProxyConfig) -> Self {
         Self {
             config,
             leader: None,
+            forwarding: Forwarding::default(),
             suspected: BTreeMap::new(),
             operations: BTreeMap::new(),
             last_declined: None,
@@ -101,6 +116,19 @@ impl Proxy {
 
     pub(super) const fn presume(&mut self, leader: Option<NodeId>) {
         self.leader = leader;
+    }
+
+    pub(super) const fn presumed_leader(&self) -> Option<NodeId> {
+        self.leader
+    }
+
+    /// `None` unless the proxy has the operation.
+    pub(super) fn attempts(&self, number: u64) -> Option<Attempts> {
+        let operation = self.operations.get(&number)?;
+        Some(Attempts {
+            present: operation.last_asked.filter(|_| operation.awaits_answer),
+            setback: operation.setback,
+        })
     }
 
     pub(super) const fn last_declined(&self) -> Option<DeclinedHint> {
@@ -147,6 +175,13 @@ impl Proxy {
         let needs_leader = !operation.is_read() || self.config.reads == ReadFrom::Leader;
         if !needs_leader {
             self.leader = leader.or(self.leader);
+        } else if operation.is_read()
+            && let Some(presumed) = self.leader
+            && let Some(hint) = self
+                .forwarding
+                .take_hint(presumed, self.config.timeout, now)
+        {
+            self.leader = Some(hint);
         }
 
         let mut key_hash = Digest::default();
@@ -160,6 +195,7 @@ impl Proxy {
             attempt: 0,
             last_asked: None,
             awaits_answer: false,
+            setback: None,
             next_try_at: now,
             tried: NodeSet::EMPTY,
             followed_hints: NodeSet::EMPTY,
@@ -182,6 +218,7 @@ impl Proxy {
         let operation = self.operation(number);
         operation.timeouts += 1;
         operation.may_be_done = true;
+        operation.setback = operation.last_asked.map(ClientFinding::Silent);
         let operation = *operation;
         if let Some(node) = operation.last_asked {
             self.suspect(node, now + self.config.timeout * SUSPICION_TIMEOUTS);
@@ -202,6 +239,7 @@ impl Proxy {
         voters: NodeSet,
         now: Time,
     ) -> Option<ProxyDecision> {
+        self.operation(number).setback = ClientFinding::of_refusal(by, answer);
         Some(match answer {
             OperationAnswer::Refused(refusal) => {
                 self.cannot_serve(number, by, *refusal, voters, now)
@@ -341,13 +379,14 @@ impl Proxy {
         }
     }
 
-    /// A node has executed the operation: the proxy forgets it.
-    pub(super) fn served(&mut self, number: u64, by: NodeId) {
+    /// A node has executed the operation: the proxy forgets it. A follower gives a `hint` to its leader.
+    pub(super) fn served(&mut self, number: u64, by: NodeId, hint: Option<NodeId>, now: Time) {
         self.suspected.remove(&by);
         if let Some(operation) = self.operations.remove(&number)
             && operation.needs_leader
         {
             self.leader = Some(by);
+            self.forwarding.note(by, hint, now);
         }
     }
 
@@ -473,7 +512,7 @@ mod tests {
         );
         let after_hint = proxy.cannot_serve(1, node(1), hint(4), voters, NOW);
         assert_eq!(after_hint, ProxyDecision::Ask(node(4), 2));
-        proxy.served(1, node(4));
+        proxy.served(1, node(4), None, NOW);
         assert_eq!(
             accept(&mut proxy, 2, voters),
             ProxyDecision::Ask(node(4), 1)

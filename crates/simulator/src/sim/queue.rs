@@ -47,6 +47,8 @@ pub(super) enum Trigger {
         beside: NodeId,
         alarm: u64,
     },
+    /// The intermittent links of the action with this event go down, or come up.
+    LinkTurn(u64),
 }
 
 /// A future event. The queue sorts by `at`, then by `order`.

@@ -2,13 +2,13 @@
 
 use std::hash::Hash;
 
-use flotilla_raft::{Input, NodeId, NodeSet, Refusal, RequestId, Span, Time};
+use flotilla_raft::{Input, Node, NodeId, NodeSet, Refusal, RequestId, Span, Time};
 
 use super::client::{OperationFailure, Outcome};
 use super::config::{ReadMode, SpanRange};
 use super::event::{Happening, OperationStep};
 use super::legs::{Leg, LegEnd, LegLoad, OperationAnswer};
-use super::proxy::ProxyDecision;
+use super::proxy::{Attempts, ProxyDecision};
 use super::queue::Trigger;
 use super::world::World;
 use crate::sim::kv::{ClientId, Command, Operation, Response, SessionExpired};
@@ -154,7 +154,7 @@ impl World {
         if let OperationAnswer::Response(_) = answer {
             // A late response to an earlier attempt is as good as one to the current attempt.
             self.operation_step(number, OperationStep::Answered(by));
-            self.proxy.served(number, by);
+            self.proxy.served(number, by, leg.hint, self.now);
             let by = Some(by);
             let load = LegLoad::Answer { answer, by };
             return self.send_leg(number, 0, (LegEnd::Proxy, LegEnd::Client), load);
@@ -197,6 +197,19 @@ impl World {
         });
         let first = answers.min_by_key(|&(_, _, arrives)| arrives);
         self.proxy.predict_next(number, first, self.voters())
+    }
+
+    /// The server to which the proxy would send a write.
+    pub const fn proxy_presumes(&self) -> Option<NodeId> {
+        self.proxy.presumed_leader()
+    }
+
+    /// `None` unless the proxy or one of the lab's clients has the operation open.
+    pub fn attempts(&self, number: u64) -> Option<Attempts> {
+        match self.lab_client_of(number) {
+            Some(client) => client.attempts(number),
+            None => self.proxy.attempts(number),
+        }
     }
 
     fn carry_out_decision(&mut self, operation: u64, decision: ProxyDecision) {
@@ -357,7 +370,9 @@ impl World {
             attempt_of(request),
             answer,
         );
-        self.dispatch(leg);
+        let leader = self.servers[node].node().and_then(Node::leader);
+        let hint = leader.filter(|&leader| leader != node && leg.has_result());
+        self.dispatch(Leg { hint, ..leg });
     }
 
     /// The same for the result of a command. A duplicate has changed nothing.
@@ -473,6 +488,7 @@ impl World {
             cause: self.event(),
             session: None,
             is_repeated: false,
+            hint: None,
             is_withdrawn: false,
         }
     }

@@ -252,6 +252,7 @@ impl World {
             Trigger::ClientAlarm { beside, alarm } => self.lab_clients.is_last_alarm(beside, alarm),
             Trigger::Load(number) => event.at < self.loads[number as usize].until(),
             Trigger::Chaos(number) => self.in_chaos() && number == self.chaos_count,
+            Trigger::LinkTurn(action) => self.has_links_of(action),
         }
     }
 
@@ -325,6 +326,7 @@ impl World {
             Trigger::ProxyRetry { operation, .. } => self.proxy_retry_due(operation),
             Trigger::Load(number) => self.load_due(number),
             Trigger::Chaos(_) => self.chaos_due(),
+            Trigger::LinkTurn(action) => self.turn_links(action),
             Trigger::Request => self.request_due(),
             Trigger::ClientAlarm { beside, .. } => self.client_alarm_due(beside),
         }

@@ -137,7 +137,7 @@ crash = "S5"
             // The next leader commits it again.
             "The leader learns that k=7 is on a majority, 3 of 5 servers: committed.",
             // The proxy asks S1 again while nobody leads.
-            "S1 is down and refuses the connection. The client sends “write m=8” to another server.",
+            "S1 is down and refuses the connection, so “write m=8” goes to another server.",
             // The log has it twice.
             "m=8 has already reached a majority in its own term, so it is committed. No server knows that yet.",
             "A majority stores an entry from S3's own term 6. So S3 now knows that m=8 (index 6, term 3) is committed.",

@@ -30,6 +30,8 @@ catalogue! {
         CutLink: "Cut a link";
         IsCut: "The link is already cut.";
         IsWhole: "The link is not cut.";
+        Intermittent: "Make a link intermittent";
+        ResetLink: "Reset its latency and loss";
         LinkConditions: "Latency and loss…";
         Duplication: "Duplication";
         Reorder: "Messages can overtake each other";
@@ -95,6 +97,7 @@ pub fn item(verb: &'static str, lang: Lang) -> &'static str {
         VerbKey::Wipe => MenuText::WipeDisk,
         VerbKey::Timeout => MenuText::TimeOutNow,
         VerbKey::Cut => MenuText::CutLink,
+        VerbKey::Intermittent => MenuText::Intermittent,
         VerbKey::Isolate => MenuText::Isolate,
         VerbKey::Hold => MenuText::Hold,
         VerbKey::Drop => MenuText::Drop,

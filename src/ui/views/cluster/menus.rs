@@ -17,6 +17,7 @@ use yew::Callback;
 use super::menu_text::MenuText;
 use crate::ui::texts::cluster::StageText;
 use crate::ui::views::network::texts::NetworkTexts;
+use crate::ui::views::network::{PERIODS, period_of};
 use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::views::operations::form::{OperationForm, OperationKind};
 use crate::ui::views::operations::texts::OperationsTexts;
@@ -31,6 +32,7 @@ const DELAY: Span = Span::from_millis(100);
 pub struct Menus {
     pub nodes: Rc<[NodeView]>,
     pub cuts: Rc<[(NodeId, NodeId)]>,
+    pub intermittent: Rc<[(NodeId, NodeId, Span)]>,
     pub session: Session,
     pub on_act: Callback<Act>,
     /// Opens the form for a link's delay and loss.
@@ -115,8 +117,23 @@ impl Menus {
         }
     }
 
-    fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        self.cuts.contains(&(from, to))
+    /// `false` for an intermittent link, even while it is down.
+    pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.cuts.contains(&(from, to)) && self.period(from, to).is_none()
+    }
+
+    fn period(&self, from: NodeId, to: NodeId) -> Option<Span> {
+        period_of(&self.intermittent, from, to)
+    }
+
+    fn needs_healing(&self, one: NodeId, other: NodeId) -> bool {
+        let mut ways = [(one, other), (other, one)].into_iter();
+        ways.any(|(from, to)| self.is_cut(from, to) || self.period(from, to).is_some())
+    }
+
+    /// `true` if any link is cut or intermittent.
+    pub fn has_broken_links(&self) -> bool {
+        !self.cuts.is_empty() || !self.intermittent.is_empty()
     }
 
     pub fn isolate(&self, id: NodeId) -> Item {
@@ -244,7 +261,7 @@ impl Menus {
         others.map(move |other| {
             let server = other.id;
             let link = Links::Between(id.into(), server.into());
-            if self.is_cut(id, server) || self.is_cut(server, id) {
+            if self.needs_healing(id, server) {
                 self.item(
                     say!(self.lang, "Heal the link to {server}", server),
                     Verb::Heal(Some(link)),
@@ -311,7 +328,7 @@ impl Menus {
     pub fn of_link(&self, one: NodeId, other: NodeId) -> Vec<Item> {
         let both = Links::Between(one.into(), other.into());
         let is_cut = self.is_cut(one, other) && self.is_cut(other, one);
-        let is_whole = !self.is_cut(one, other) && !self.is_cut(other, one);
+        let is_whole = !self.needs_healing(one, other);
 
         let open = self.on_conditions.reform(move |()| (one, other));
         let mut conditions = Item::new(MenuText::LinkConditions.get(self.lang), open);
@@ -325,11 +342,15 @@ impl Menus {
                 .barred(is_cut.then(|| MenuText::IsCut.get(self.lang))),
             self.cut_one_way(one, other),
             self.cut_one_way(other, one),
+        ];
+        items.extend(self.periods(one, other).filter(|item| item.is_allowed));
+        items.push(
             self.item(StageText::Heal.get(self.lang), Verb::Heal(Some(both)))
                 .barred(is_whole.then(|| MenuText::IsWhole.get(self.lang))),
-        ];
+        );
         if conditions.is_allowed {
             items.push(conditions);
+            items.extend(self.reset(one, other));
         }
 
         // A menu cannot be empty. A press on a forbidden item says what is allowed.
@@ -337,6 +358,38 @@ impl Menus {
             items.retain(|item| item.is_allowed);
         }
         items
+    }
+
+    /// The row that makes a link intermittent.
+    fn periods(&self, one: NodeId, other: NodeId) -> impl Iterator<Item = Item> {
+        PERIODS.into_iter().map(move |period| {
+            let links = Links::Between(one.into(), other.into());
+            let label = NetworkTexts::new(self.lang).make_intermittent(period);
+            self.item(label, Verb::Intermittent { links, period })
+                .in_row(
+                    NetworkTexts::new(self.lang).down_and_up(),
+                    period.to_string(),
+                    self.period(one, other) == Some(period),
+                )
+        })
+    }
+
+    /// `None` unless the link has conditions of its own.
+    fn reset(&self, one: NodeId, other: NodeId) -> Option<Item> {
+        let has_own = self.session.timeline(|timeline| {
+            let own = |from, to| timeline.run().world().own_conditions(from, to);
+            own(one, other).or(own(other, one)).is_some()
+        });
+        let links = Links::Between(one.into(), other.into());
+        has_own.then(|| {
+            self.named(
+                MenuText::ResetLink,
+                Verb::Link {
+                    links,
+                    change: None,
+                },
+            )
+        })
     }
 
     fn cut_one_way(&self, from: NodeId, to: NodeId) -> Item {

@@ -1,7 +1,7 @@
 //! A cell of the matrix, for one direction of a link. It is a component, so that unchanged cells do
 //! not render again.
 
-use flotilla_raft::NodeId;
+use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::sim::{NetworkChange, SpanRange};
 use flotilla_text::i18n::{labelled, list};
 use yew::prelude::*;
@@ -17,6 +17,8 @@ pub(crate) struct LinkCellProps {
     /// The sender and the receiver.
     pub(crate) link: (NodeId, NodeId),
     pub(crate) cut: bool,
+    /// Present if the link is intermittent.
+    pub(crate) period: Option<Span>,
     /// The conditions that override the network's.
     pub(crate) overrides: Option<NetworkChange>,
     /// Number of messages in flight.
@@ -35,7 +37,10 @@ pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
     let link = props.link;
     let choose = props.choose.clone();
     let onclick = move |_| choose.set(Some(link));
-    let toggle = toggled(direction(link.0, link.1), props.cut);
+    let toggle = toggled(
+        direction(link.0, link.1),
+        props.cut || props.period.is_some(),
+    );
     let ondblclick = on_act.reform(move |_: MouseEvent| toggle.clone());
 
     let shown = match (props.cut, props.messages) {
@@ -49,6 +54,7 @@ pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
                 title={name} aria-pressed={props.is_chosen.to_string()}
                 tabindex={if props.is_first { "0" } else { "-1" }} {onclick} {ondblclick}>
                 <span>{ shown }</span>
+                { for props.period.map(|period| html! { <small>{ format!("~{period}") }</small> }) }
                 { for props.overrides.into_iter().flat_map(figures).map(|figure| html! { <small>{ figure }</small> }) }
             </button>
         </td>
@@ -67,6 +73,7 @@ fn name(props: &LinkCellProps, texts: NetworkTexts) -> String {
     let overrides = props.overrides.unwrap_or_default();
     let labels = [
         Some(state),
+        props.period.map(|period| texts.intermittent(period)),
         overrides
             .latency
             .map(|latency| texts.takes(&range(latency))),

@@ -8,7 +8,7 @@ use flotilla_simulator::sim::{NetworkChange, NetworkConfig};
 use yew::prelude::*;
 
 use super::texts::NetworkTexts;
-use super::{direction, toggled};
+use super::{PERIODS, direction, toggled};
 use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::hooks::use_act;
 use crate::ui::widgets::text::use_lang;
@@ -22,6 +22,7 @@ pub(crate) struct LinkFormProps {
     pub(crate) overrides: Option<NetworkChange>,
     /// `true` if the opposite direction has such conditions.
     pub(crate) has_overrides_back: bool,
+    /// `true` also for an intermittent link.
     pub(crate) cut: bool,
 }
 
@@ -73,6 +74,14 @@ pub(crate) fn LinkForm(
         direction(from, to)
     };
     let toggle = toggled(links.clone(), cut);
+    let periods = PERIODS.map(|period| {
+        let verb = Verb::Intermittent {
+            links: links.clone(),
+            period,
+        };
+        let onclick = on_act.reform(move |_| Act::Do(verb.clone()));
+        html! { <button type="button" aria-label={texts.make_intermittent(period)} {onclick}>{ period.to_string() }</button> }
+    });
     let set = on_act.reform(move |change| {
         Act::Do(Verb::Link {
             links: links.clone(),
@@ -91,6 +100,7 @@ pub(crate) fn LinkForm(
             <button ref={cut_button} type="button" class="primary" onclick={on_act.reform(move |_| toggle.clone())}>
                 { if cut { texts.heal_it(&ends) } else { texts.cut_it(&ends) } }
             </button>
+            <div class="buttons"><span>{ texts.down_and_up() }</span>{ for periods }</div>
             { rows(&fields(&mut { shown }, texts), texts.lang()) }
             <small>{ texts.loss_of_clients() }</small>
             <div class="buttons">

@@ -13,7 +13,7 @@ use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::NodeView;
-use flotilla_raft::NodeId;
+use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::{Links, Verb};
 use flotilla_simulator::sim::{NetworkChange, NetworkConfig};
 use flotilla_timeline::BranchId;
@@ -27,11 +27,21 @@ use crate::ui::widgets::hooks::use_kept_focus;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
 
+/// The periods that the page offers for an intermittent link. With the usual timeouts, the first is too short for an election, and
+/// the others are long enough.
+pub(crate) const PERIODS: [Span; 3] = [
+    Span::from_millis(200),
+    Span::from_millis(800),
+    Span::from_secs(4),
+];
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct NetworkProps {
     pub(crate) nodes: Rc<[NodeView]>,
     /// Directed links that are cut.
     pub(crate) cuts: Rc<[(NodeId, NodeId)]>,
+    /// Directed links that are intermittent, with their periods.
+    pub(crate) intermittent: Rc<[(NodeId, NodeId, Span)]>,
     /// Directed links with conditions of their own.
     pub(crate) own: Rc<[(NodeId, NodeId, NetworkChange)]>,
     pub(crate) network: NetworkConfig,
@@ -53,6 +63,10 @@ impl NetworkProps {
         let (.., change) =
             links.find(|&&(sender, receiver, _)| sender == from && receiver == to)?;
         Some(*change)
+    }
+
+    fn period(&self, from: NodeId, to: NodeId) -> Option<Span> {
+        period_of(&self.intermittent, from, to)
     }
 
     fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
@@ -94,7 +108,7 @@ fn link(props: &NetworkProps, chosen: &UseStateHandle<Option<(NodeId, NodeId)>>)
     let overrides = props.overrides(from, to);
     let has_overrides_back = props.overrides(to, from).is_some();
     let network = props.network;
-    let cut = props.is_cut(from, to);
+    let cut = props.is_cut(from, to) || props.period(from, to).is_some();
     // The key discards typed values when the link changes.
     let key = format!("{from} {to}");
     html! { <LinkForm {key} {from} {to} {overrides} {has_overrides_back} {network} {cut} /> }
@@ -117,7 +131,7 @@ fn matrix(
             html! { <td></td> }
         } else {
             html! {
-                <LinkCell link={(from, to)} cut={props.is_cut(from, to)} overrides={props.overrides(from, to)}
+                <LinkCell link={(from, to)} cut={props.is_cut(from, to)} period={props.period(from, to)} overrides={props.overrides(from, to)}
                     messages={counts[from.index()][to.index()]} is_first={nodes.starts_with(&[from, to])}
                     is_chosen={**chosen == Some((from, to))} choose={chosen.setter()} />
             }
@@ -138,6 +152,17 @@ fn matrix(
             { for rows }
         </table>
     }
+}
+
+/// `None` unless the link from one server to the other is among the `intermittent` ones.
+pub(crate) fn period_of(
+    intermittent: &[(NodeId, NodeId, Span)],
+    from: NodeId,
+    to: NodeId,
+) -> Option<Span> {
+    let mut links = intermittent.iter();
+    let &(.., period) = links.find(|&&(sender, receiver, _)| sender == from && receiver == to)?;
+    Some(period)
 }
 
 fn direction(from: NodeId, to: NodeId) -> Links {

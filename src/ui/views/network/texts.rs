@@ -1,6 +1,6 @@
 //! The texts of the network's view.
 
-use flotilla_raft::Time;
+use flotilla_raft::{Span, Time};
 use flotilla_text::i18n::catalogue;
 
 use crate::ui::widgets::text::Decimal;
@@ -15,6 +15,11 @@ catalogue! {
         carries_some(count: usize):
             "connected, {count} message in flight" | "connected, {count} messages in flight" for count;
         cut: "cut";
+        /// The link goes down and up once in this time. Keep it short.
+        intermittent(period: Span): "intermittent, {period}";
+        /// Before a row of periods, such as "200 ms" and "800 ms".
+        down_and_up: "Down and up every";
+        make_intermittent(period: Span): "Down and up every {period}";
         hint: "A row sends to a column. Click or tap a cell to cut or change that link. A number counts the messages in flight.";
         latency: "Latency";
         loss: "Loss";

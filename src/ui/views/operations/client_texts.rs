@@ -10,12 +10,13 @@ catalogue! {
     pub(crate) ClientTexts {
         /// On a client in the picture, here and below. At most 17 letters.
         label(letter: &str): "client {letter}";
-        proxy_label(letter: &str): "client {letter} (proxy)";
         /// Under a client, here and below. At most 17 letters.
         believes(server: &str): "thinks {server} leads";
         knows_no_leader: "knows no leader";
         /// In the same place, while the client knows no leader: the server that has its request. Keep it short.
         asks(server: &str): "waits for {server}";
+        /// In the same place, while the proxy has the client's request. At most 11 letters.
+        waits: "waits";
         /// Between the buttons "Write" and "Read", and the letters of the clients. Keep it short.
         as_client: "as client";
         choice: "The client that writes and reads";
@@ -72,7 +73,14 @@ impl ClientTexts {
                 server = client.beside
             ),
         };
-        paragraph([belief, reason], lang)
+        let proxy = client.has_proxy.then(|| {
+            say!(
+                lang,
+                /// The sentences that follow begin with "It", which is the proxy.
+                "The proxy finds the servers for this client."
+            )
+        });
+        paragraph(proxy.into_iter().chain([belief, reason]), lang)
     }
 
     fn finding(self, finding: ClientFinding) -> String {

@@ -1,9 +1,10 @@
-//! Draws one of the lab's clients with its name and its belief: a laptop in the seat, and elsewhere a small card.
+//! Draws a client or the proxy with its name and its belief. A client is a laptop in the seat, and elsewhere a small card.
 
 use super::clients::{SCREEN, laptop};
 use super::label::wrapped;
 use super::marks::Brush;
-use super::stands::{Stand, StandForm};
+use super::shared_seat::shortened;
+use super::stands::{Stand, StandForm, StandOwner};
 use crate::ui::widgets::pen::{Anchor, Font};
 use crate::ui::widgets::point::Point;
 
@@ -20,17 +21,35 @@ pub(super) struct ClientWords {
     pub loses_reply: bool,
 }
 
+impl ClientWords {
+    pub fn plain(name: &str, belief: String) -> Self {
+        Self {
+            name: name.to_owned(),
+            belief,
+            is_chosen: true,
+            loses_reply: false,
+        }
+    }
+}
+
 impl Stand {
     pub fn draw(&self, brush: Brush, client: &ClientWords) {
         let Brush { pen, sizes } = brush;
         let text = sizes.text;
-        let lines = match self.form {
+        let mut lines = match self.form {
             StandForm::Body | StandForm::Wide => vec![client.belief.clone()],
             StandForm::NarrowBody | StandForm::Tall => {
                 wrapped(&client.belief, (2.0 * self.size.0 / text).ceil() as usize)
             }
             StandForm::Name | StandForm::Letter => Vec::new(),
         };
+        // The words of a script's client have its keys and values.
+        if self.owner == StandOwner::Script {
+            lines.truncate(2);
+            for line in &mut lines {
+                *line = shortened(pen, std::mem::take(line), Font::Plain(text), self.size.0).0;
+            }
+        }
 
         let (name, corner) = match self.form {
             StandForm::Body => self.body(brush, client, 1.5 * text),
@@ -77,9 +96,13 @@ impl Stand {
             .iter()
             .map(|line| pen.measure(line, Font::Plain(text)) + 2.0 * MARGIN * text);
         let width = widths.fold(self.size.0, f64::max);
-        let card = pen.rounded(self.middle, (width, self.size.1), 0.7 * text);
+        let is_proxy = self.owner == StandOwner::Proxy;
+        let corner = if is_proxy { 0.3 } else { 0.7 };
+        let card = pen.rounded(self.middle, (width, self.size.1), corner * text);
         card.fill(&theme.paper);
-        if client.is_chosen {
+        if is_proxy {
+            card.stroke(&theme.ink, 2.0);
+        } else if client.is_chosen {
             card.stroke(&theme.ink, 1.5);
         } else {
             card.stroke(&theme.hairline, 1.0);
@@ -95,13 +118,14 @@ impl Stand {
         (name, corner)
     }
 
-    /// A laptop stands before the name, if there is room.
+    /// A laptop stands before a client's name, if there is room.
     fn name(&self, Brush { pen, sizes }: Brush, middle: Point, name: &str) {
         let ink = &pen.theme.ink;
         let text = sizes.text;
         let font = Font::Bold(text);
         let width = pen.measure(name, font) + SIGN * text;
-        if !name.is_empty() && width + 2.0 * MARGIN * text > self.size.0 {
+        let is_too_wide = !name.is_empty() && width + 2.0 * MARGIN * text > self.size.0;
+        if is_too_wide || self.owner == StandOwner::Proxy {
             return pen.write(name, middle, font, ink);
         }
 

@@ -1,33 +1,62 @@
-//! Draws the lab's clients: each with its name and its belief, and a line to the server that it waits for.
+//! Draws the clients that have a stand: each with its name and its belief, and a line to the server that it waits for.
 
 use flotilla_app::session::view::{
     ClientReply, ClientView, FlightContent, FlightView, RequestSender, RequestView,
 };
-use flotilla_raft::NodeId;
-use flotilla_simulator::sim::{LegEnd, RequestState};
+use flotilla_raft::{NodeId, NodeSet};
+use flotilla_simulator::sim::{LegEnd, Outcome, RequestState};
 use flotilla_text::i18n::width_in_letters;
 
 use super::client_card::ClientWords;
 use super::frame::Frame;
 use super::layout::Curve;
 use super::marks::Brush;
-use super::sizes::LETTER_WIDTH;
-use super::stands::StandForm;
-use super::texts::SceneTexts;
+use super::proxy::proxy_words;
+use super::sizes::{ClientLook, LETTER_WIDTH};
+use super::stands::{Stand, StandForm, StandOwner};
+use super::texts::{SceneTexts, script_lines};
 use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::point::Point;
 
+/// The pattern of every line between a client, the proxy and a server.
+pub(super) const DOTS: [f64; 2] = [0.1, 6.0];
+/// A flight that passes the proxy spends this part of its time between the client and the proxy.
+const CLIENT_HOP: f64 = 0.4;
+
 impl Frame<'_> {
-    pub fn placed_clients(&self, brush: Brush) {
-        let mut clients = self.scene.placed_clients().iter();
+    pub fn stands(&self, brush: Brush) {
         for stand in &self.layout.stands {
-            let words = match clients.next() {
-                Some(client) => self.client_words(client, stand.form),
-                None => self.words_before_request(stand.form),
-            };
-            stand.draw(brush, &words);
+            stand.draw(brush, &self.words_of(stand));
         }
+    }
+
+    pub fn words_of(&self, stand: &Stand) -> ClientWords {
+        let scene = self.scene;
+        let mut words = match stand.owner {
+            StandOwner::Proxy if let Some(proxy) = scene.proxy() => proxy_words(proxy, self.lang),
+            StandOwner::Script if let Some(client) = &scene.client => {
+                let [name, state] = script_lines(client, scene, self.lang);
+                ClientWords::plain(&name, state)
+            }
+            _ if let Some(client) = self.client_at(stand) => {
+                return self.client_words(client, stand.form);
+            }
+            _ => {
+                let texts = SceneTexts::new(self.lang);
+                ClientWords::plain(texts.client(), texts.is_you().to_owned())
+            }
+        };
+        if stand.form == StandForm::Letter {
+            words.name.clear();
+        }
+        words
+    }
+
+    /// `None` unless it is the stand of one of the lab's clients, and that client has a place.
+    pub fn client_at(&self, stand: &Stand) -> Option<&ClientView> {
+        let mut clients = self.scene.placed_clients().iter();
+        clients.find(|client| stand.owner == StandOwner::Client(Some(client.beside)))
     }
 
     fn client_words(&self, client: &ClientView, form: StandForm) -> ClientWords {
@@ -36,10 +65,11 @@ impl Frame<'_> {
         ClientWords {
             name: match form {
                 StandForm::Letter => letter,
-                StandForm::Body | StandForm::Wide if client.is_proxy => texts.proxy_label(&letter),
                 _ => texts.label(&letter),
             },
             belief: match (client.leader(), client.asks) {
+                _ if client.has_proxy && self.has_open_request(client) => texts.waits().to_owned(),
+                _ if client.has_proxy => SceneTexts::new(self.lang).is_you().to_owned(),
                 (Some(leader), _) => texts.believes(&leader.to_string()),
                 (None, Some(asked)) => texts.asks(&asked.to_string()),
                 (None, None) => texts.knows_no_leader().to_owned(),
@@ -49,19 +79,11 @@ impl Frame<'_> {
         }
     }
 
-    fn words_before_request(&self, form: StandForm) -> ClientWords {
-        let texts = SceneTexts::new(self.lang);
-        let name = if form == StandForm::Letter {
-            ""
-        } else {
-            texts.client()
-        };
-        ClientWords {
-            name: name.to_owned(),
-            belief: texts.is_you().to_owned(),
-            is_chosen: true,
-            loses_reply: false,
-        }
+    fn has_open_request(&self, client: &ClientView) -> bool {
+        let mut requests = self.scene.client.iter().flat_map(|all| &all.requests);
+        requests.any(|request| {
+            request.state.is_some() && request.sender.letter() == Some(client.letter)
+        })
     }
 
     pub fn reply(&self, brush: Brush, middle: Point, reply: ClientReply) {
@@ -90,8 +112,44 @@ impl Frame<'_> {
         ((LETTER_WIDTH * letters as f64 + 1.4) * text, 1.6 * text)
     }
 
+    /// Leads from the clients to each server that owes them a reply. The proxy draws its own line.
+    pub fn request_lines(&self, brush: Brush) {
+        let pen = brush.pen;
+        let Some(client) = &self.scene.client else {
+            return;
+        };
+
+        for request in &client.requests {
+            if !self.has_proxy(request.sender) {
+                self.waiting_line(brush, request);
+            }
+        }
+        if brush.sizes.client == ClientLook::Hidden {
+            return;
+        }
+
+        let has_box = self.layout.position(LegEnd::Proxy) != self.layout.position(LegEnd::Client);
+        let newest = client
+            .newest
+            .iter()
+            .filter(|newest| !(has_box && newest.sender.uses_proxy()))
+            .map(|newest| &newest.record)
+            .filter(|record| record.outcome == Outcome::Pending && !client.ends_with_request());
+        let requests = client
+            .requests
+            .iter()
+            .filter(|request| request.sender == RequestSender::Anywhere)
+            .filter(|request| matches!(request.state, Some(RequestState::Sent(_))));
+
+        let waiting = newest.chain(requests.map(|request| &request.record));
+        for asked in NodeSet::from_iter(waiting.filter_map(|record| record.asked_of)).iter() {
+            pen.curve(self.link(LegEnd::Client, LegEnd::Node(asked)).0)
+                .dashed(&pen.theme.muted, 2.0, DOTS);
+        }
+    }
+
     /// The line of a request that waits. A cross shows where the network stops it, or has lost its reply.
-    pub fn waiting_line(&self, brush: Brush, request: &RequestView) {
+    fn waiting_line(&self, brush: Brush, request: &RequestView) {
         let is_sent = matches!(request.state, Some(RequestState::Sent(_)));
         let Some(server) = request
             .connecting
@@ -113,7 +171,7 @@ impl Frame<'_> {
             .then(|| self.layout.rivers.crossing(way))
             .flatten();
         pen.curve(way.part(0.0, river.unwrap_or(1.0)).0)
-            .dashed(&pen.theme.muted, 2.0, [0.1, 6.0]);
+            .dashed(&pen.theme.muted, 2.0, DOTS);
         if is_broken {
             brush.cross(
                 way.at(river.unwrap_or(0.5)),
@@ -132,10 +190,56 @@ impl Frame<'_> {
         let (RequestSender::Client(place, _) | RequestSender::AtServer(place)) = sender else {
             return false;
         };
-        self.scene
-            .groups
-            .iter()
-            .any(|group| group.contains(place) != group.contains(server))
+        self.are_on_different_banks(place, server)
+    }
+
+    pub fn are_on_different_banks(&self, one: NodeId, other: NodeId) -> bool {
+        let mut groups = self.scene.groups.iter();
+        groups.any(|group| group.contains(one) != group.contains(other))
+    }
+
+    fn has_proxy(&self, sender: RequestSender) -> bool {
+        let mut clients = self.scene.placed_clients().iter();
+        clients.any(|client| client.has_proxy && sender.letter() == Some(client.letter))
+    }
+
+    /// The way from the client to the proxy, if the flight takes it: a first attempt does, and so does a result. The run has
+    /// one leg for both hops.
+    fn way_to_proxy(&self, flight: &FlightView) -> Option<Curve> {
+        let FlightContent::Operation { number, answer, .. } = flight.content else {
+            return None;
+        };
+        let request = self.scene.client.as_ref()?.request(number)?;
+        if !self.has_proxy(request.sender) || !answer.unwrap_or(request.is_at_first_attempt) {
+            return None;
+        }
+
+        let layout = self.layout;
+        let proxy = layout.position_of_stand(StandOwner::Proxy)?;
+        Some(layout.link(layout.first_client()?, proxy, (0.0, 0.0)))
+    }
+
+    /// Returns the hop on which a flight is at this part of its whole way, and the part of that hop.
+    pub fn hop(&self, flight: &FlightView, progress: f64) -> (Curve, f64) {
+        const SERVER_HOP: f64 = 1.0 - CLIENT_HOP;
+
+        let is_request = flight.from == LegEnd::Client;
+        match self.way_to_proxy(flight) {
+            None => (self.way_of(flight), progress),
+            Some(way) if is_request && progress < CLIENT_HOP => (way, progress / CLIENT_HOP),
+            Some(_) if is_request => (self.way_of(flight), (progress - CLIENT_HOP) / SERVER_HOP),
+            Some(_) if progress <= SERVER_HOP => (self.way_of(flight), progress / SERVER_HOP),
+            Some(way) => (way.part(1.0, 0.0), (progress - SERVER_HOP) / CLIENT_HOP),
+        }
+    }
+
+    /// Returns the part of its whole way at which a flight is at this part of [`Self::way_of`].
+    pub fn progress_at(&self, flight: &FlightView, part: f64) -> f64 {
+        match self.way_to_proxy(flight) {
+            None => part,
+            Some(_) if flight.from == LegEnd::Client => CLIENT_HOP + (1.0 - CLIENT_HOP) * part,
+            Some(_) => (1.0 - CLIENT_HOP) * part,
+        }
     }
 
     /// The sender of the request to which a flight belongs, and the server at its other end.
@@ -150,11 +254,12 @@ impl Frame<'_> {
         Some((self.scene.client.as_ref()?.request(number)?.sender, server))
     }
 
-    /// `None` for a sender in the shared seat.
+    /// `None` for a sender without a place in the network. The way of a client with a proxy begins at the proxy.
     pub fn way_from(&self, sender: RequestSender, server: NodeId) -> Option<Curve> {
         let layout = self.layout;
         let to = layout.position_of(server);
         match sender {
+            _ if self.has_proxy(sender) => Some(self.link(LegEnd::Proxy, LegEnd::Node(server))),
             RequestSender::Client(beside, _) if let Some(from) = layout.position_beside(beside) => {
                 Some(layout.link(from, to, (0.0, self.size_at(to))))
             }

@@ -5,7 +5,7 @@ use flotilla_simulator::scenario::lesson::PicturePart;
 
 use super::flights::DETAILED_FLIGHTS_MAX;
 use super::frame::Frame;
-use super::layout::{Area, box_distance, overlap};
+use super::layout::{Area, Curve, box_distance, overlap};
 use super::signs::LegendSign;
 use super::sizes::Sizes;
 use crate::ui::widgets::point::Point;
@@ -24,7 +24,8 @@ const REACH: i32 = 14;
 #[derive(Clone, Copy)]
 pub(super) struct FlightMark<'a> {
     pub flight: &'a FlightView,
-    /// The part of its way at which it is drawn.
+    /// The hop on which it is drawn, and the part of that hop. Only a flight that passes the proxy has two.
+    pub way: Curve,
     pub progress: f64,
     pub middle: Point,
     pub size: (f64, f64),
@@ -161,7 +162,7 @@ impl<'a> Frame<'a> {
         }
 
         let mark = self.mark(flight, progress, self.layout.sizes);
-        let way = self.way_of(flight);
+        let way = mark.way;
         let place = |part, aside| way.at(part).along(way.direction(part), 0.0, aside);
         let (aside, first, last) = ASIDES.into_iter().find_map(|aside| {
             let aside = aside * mark.sizes.text;
@@ -173,7 +174,7 @@ impl<'a> Frame<'a> {
             Some((aside, (*longest.first()?)?, (*longest.last()?)?))
         })?;
 
-        let progress = first + (last - first) * progress;
+        let progress = first + (last - first) * mark.progress;
         Some(FlightMark {
             progress,
             middle: place(progress, aside),
@@ -197,6 +198,7 @@ impl<'a> Frame<'a> {
         let mut taken = Vec::from_iter(others.iter().map(|mark| (mark.middle, framed(mark.size))));
         taken.extend(self.unsent_areas());
         taken.extend(counters);
+        taken.extend(self.setback_area());
 
         self.client_mark(flight, progress, &taken).or_else(|| {
             let mark = self.mark(flight, progress, self.layout.sizes);
@@ -241,9 +243,11 @@ impl<'a> Frame<'a> {
     }
 
     fn mark(&self, flight: &'a FlightView, progress: f64, sizes: Sizes) -> FlightMark<'a> {
+        let (way, part) = self.hop(flight, progress);
         FlightMark {
             flight,
-            progress,
+            way,
+            progress: part,
             middle: self.spot(flight, progress),
             size: match flight.client_reply() {
                 Some(reply) => self.reply_size(reply),
@@ -303,7 +307,7 @@ impl<'a> Frame<'a> {
         if !has_entries || self.scene.is_under_load || flight.resting_place.is_some() {
             return None;
         }
-        // A lost message must not pass the bar or the river at which it breaks.
+        // A lost message must not pass the stub or the river at which it breaks.
         if self
             .scene
             .lost

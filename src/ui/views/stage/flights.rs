@@ -61,9 +61,13 @@ impl<'a> Frame<'a> {
         let doomed = scene
             .lost
             .iter()
-            .map(|lost| &lost.flight)
-            .filter(|flight| !self.motions.has_broken(flight.id))
-            .map(|flight| (flight, flight.progress(scene.now)));
+            .filter(|lost| !self.motions.has_broken(lost.flight.id))
+            .map(|lost| {
+                (
+                    &lost.flight,
+                    lost.flight.progress(scene.now).min(self.end_of(lost)),
+                )
+            });
         let flights = scene
             .flights
             .iter()
@@ -163,16 +167,15 @@ impl<'a> Frame<'a> {
     fn wake(&self, brush: Brush, mark: &FlightMark) {
         let FlightMark {
             flight,
+            way,
             progress,
             middle: head,
             ..
         } = *mark;
         let unit = brush.sizes.unit;
-        let way = self.way_of(flight);
-        let tail = progress - 56.0 * unit / way.at(0.0).distance(way.at(1.0)).max(1.0);
-        let on_way = self.spot(flight, progress);
-        let tail = self
-            .spot(flight, tail.max(0.0))
+        let on_way = way.at(progress);
+        let tail = way
+            .at((progress - 56.0 * unit / way.chord()).max(0.0))
             .moved(head.x - on_way.x, head.y - on_way.y);
 
         let side = |side: f64| head.along(tail.direction(head), 0.0, side * 4.0 * unit);

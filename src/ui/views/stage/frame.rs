@@ -3,31 +3,22 @@
 use std::f64::consts::PI;
 
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::{
-    FlightView, LostFlight, RequestSender, RoleView, Scene, SceneServer,
-};
+use flotilla_app::session::view::{FlightView, LostFlight, RoleView, Scene, SceneServer};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::PicturePart;
-use flotilla_simulator::sim::{LegEnd, Outcome, RequestState};
+use flotilla_simulator::sim::LegEnd;
 use flotilla_text::i18n::Lang;
 
-use super::layout::{Area, Curve, LabelPlace, Layout, PHONE_WIDTH, group_of};
+use super::layout::{Curve, LabelPlace, Layout, PHONE_WIDTH, group_of};
 use super::marks::Brush;
 use super::motion::{MotionOrigin, Motions, Mover};
 use super::server::ServerBrush;
-use super::sizes::{ClientLook, LETTER_WIDTH};
 use super::spotlight::StageThing;
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::point::Point;
 
-/// The width of a line from a leader to a follower. It recedes behind the messages.
-const LEADER_LINE: f64 = 0.75;
-/// With more links that have their own latency, only the hovered link names it.
-const LATENCIES_MAX: usize = 3;
 /// A star leans outwards by this angle from the top or the bottom of its disc.
 const CROWN_LEAN: f64 = 0.45;
-/// The bar of a cut link stands at this part of the link, from the server that cannot send.
-const BAR: f64 = 0.16;
 
 /// The things that the reader points at or has chosen. Saved pictures have none of them.
 #[derive(Clone, PartialEq, Default)]
@@ -113,13 +104,15 @@ impl Frame<'_> {
             self.rivers(pen);
         }
         self.links(brush);
+        self.request_lines(brush);
+        self.proxy_lines(brush);
+        self.draw_link_badges(brush);
         let marks = self.flight_marks();
         self.flights(brush, &marks);
-        self.bars(brush);
         self.draw_servers(brush, &servers);
         // Requests slide out from behind the clients.
         self.shared_seat(brush);
-        self.placed_clients(brush);
+        self.stands(brush);
         self.client_flights(brush, &marks);
         self.point(brush, &servers);
     }
@@ -206,17 +199,17 @@ impl Frame<'_> {
 
     pub fn way(&self, from: LegEnd, to: LegEnd) -> Curve {
         let layout = self.layout;
+        let (start, end) = (layout.position(from), layout.position(to));
         match (from, to) {
-            (LegEnd::Client, LegEnd::Proxy) => Curve::straight(layout.client, layout.proxy()),
-            (LegEnd::Proxy, LegEnd::Client) => Curve::straight(layout.proxy(), layout.client),
-            _ => layout.way(
-                layout.position(from),
-                layout.position(to),
-                (self.size(from), self.size(to)),
-            ),
+            (LegEnd::Client, LegEnd::Proxy) if start == end => layout.within_seat(start),
+            (LegEnd::Proxy, LegEnd::Client) if start == end => {
+                layout.within_seat(start).part(1.0, 0.0)
+            }
+            _ => layout.way(start, end, (self.size(from), self.size(to))),
         }
     }
 
+    /// For a flight that passes the proxy, only its way between the proxy and the server.
     pub fn way_of(&self, flight: &FlightView) -> Curve {
         match self
             .client_ends(flight)
@@ -239,13 +232,13 @@ impl Frame<'_> {
 
     /// Returns the place of a flight at a part of its way. Answers keep to the right of requests.
     pub fn spot(&self, flight: &FlightView, progress: f64) -> Point {
-        let way = self.way_of(flight);
+        let (way, part) = self.hop(flight, progress);
         let aside = if flight.content.is_reply() {
             7.0 * self.layout.sizes.unit
         } else {
             0.0
         };
-        let spot = way.at(progress).along(way.direction(progress), 0.0, aside);
+        let spot = way.at(part).along(way.direction(part), 0.0, aside);
         let Some(resting_place) = flight.resting_place else {
             return spot;
         };
@@ -260,11 +253,12 @@ impl Frame<'_> {
         nudge.map_or(spot, |(_, by)| spot.moved(share * by.x, share * by.y))
     }
 
-    /// Returns the part of its way at which a lost message breaks: in the river, at the bar of a cut
+    /// Returns the part of its way at which a lost message breaks: in the river, at the start of a cut
     /// link, or where the network lost it.
     pub fn end_of(&self, LostFlight { flight, at }: &LostFlight) -> f64 {
-        let is_cut = |&(from, to): &(NodeId, NodeId)| {
-            (flight.from, flight.to) == (LegEnd::Node(from), LegEnd::Node(to))
+        let is_cut = match (flight.from, flight.to) {
+            (LegEnd::Node(from), LegEnd::Node(to)) => self.scene.blocked_from(from).contains(to),
+            _ => false,
         };
         let group = |end| match end {
             LegEnd::Node(id) => group_of(id.index(), &self.scene.groups),
@@ -276,9 +270,10 @@ impl Frame<'_> {
             None => group(flight.from) == group(flight.to),
         };
         let barrier = if is_on_one_bank {
-            self.scene.cuts.iter().any(is_cut).then_some(BAR / 2.0)
+            is_cut.then(|| self.stub_end(self.way_of(flight)) / 2.0)
         } else {
-            self.layout.rivers.crossing(self.way_of(flight))
+            let crossing = self.layout.rivers.crossing(self.way_of(flight));
+            crossing.map(|part| self.progress_at(flight, part))
         };
         flight
             .progress(at.0 as f64)
@@ -292,133 +287,5 @@ impl Frame<'_> {
         }
         // A river fills when the servers have nearly left its bed.
         pen.faint(part.powi(4), &|| self.layout.rivers.draw(pen));
-    }
-
-    fn server_link(&self, from: NodeId, to: NodeId) -> Curve {
-        self.link(LegEnd::Node(from), LegEnd::Node(to))
-    }
-
-    fn links(&self, brush: Brush) {
-        self.leader_lines(brush.pen);
-        self.marked_links(brush);
-        self.request_lines(brush);
-    }
-
-    fn leader_lines(&self, pen: &Pen) {
-        let scene = self.scene;
-        let theme = pen.theme;
-        let group = |id: NodeId| {
-            self.attention
-                .draft
-                .as_ref()
-                .map(|groups| group_of(id.index(), groups))
-        };
-
-        for SceneServer {
-            node, followers, ..
-        } in &scene.servers
-        {
-            let grown = self.motions.eased(Mover::Lines(node.id));
-            for follower in followers
-                .iter()
-                .filter(|&follower| grown > 0.0 && group(follower) == group(node.id))
-            {
-                pen.curve(self.server_link(node.id, follower).part(0.0, grown).0)
-                    .stroke(&theme.idle, LEADER_LINE);
-            }
-        }
-    }
-
-    /// The hovered link, the cut ones, and those with a latency of their own.
-    fn marked_links(&self, brush: Brush) {
-        let pen = brush.pen;
-        let scene = self.scene;
-        let theme = pen.theme;
-
-        if let Some((one, other)) = self.attention.hovered_link.or(self.attention.chosen_link()) {
-            pen.curve(self.server_link(one, other).0)
-                .stroke(&theme.accent, 2.0);
-        }
-
-        for &(from, to) in scene
-            .cuts
-            .iter()
-            .filter(|&&(from, to)| from < to || !scene.cuts.contains(&(to, from)))
-        {
-            pen.curve(self.server_link(from, to).0)
-                .dashed(&theme.bad, 1.0, [2.0, 7.0]);
-        }
-
-        for &(from, to, latency) in &scene.latencies {
-            let is_hovered = self.attention.hovered_link == Some((from.min(to), from.max(to)));
-            if scene.latencies.len() <= LATENCIES_MAX || is_hovered {
-                pen.curve(self.server_link(from, to).0)
-                    .stroke(&theme.muted, 1.0);
-                brush.badge(
-                    self.server_link(from, to).at(0.5),
-                    &latency.to_string(),
-                    &theme.muted,
-                );
-            }
-        }
-    }
-
-    /// The room that the lasting badges of [`Self::marked_links`] take.
-    pub fn latency_badges(&self) -> impl Iterator<Item = Area> {
-        let text = self.layout.sizes.text;
-        let latencies = &self.scene.latencies;
-        let named = latencies
-            .iter()
-            .filter(|_| latencies.len() <= LATENCIES_MAX);
-        named.map(move |&(from, to, latency)| {
-            let letters = latency.to_string().len() as f64;
-            let size = ((LETTER_WIDTH * letters + 1.4) * text, 1.6 * text);
-            (self.server_link(from, to).at(0.5), size)
-        })
-    }
-
-    /// Leads from the clients to each server that owes them a reply.
-    fn request_lines(&self, brush: Brush) {
-        let pen = brush.pen;
-        let Some(client) = &self.scene.client else {
-            return;
-        };
-
-        for request in &client.requests {
-            self.waiting_line(brush, request);
-        }
-        if brush.sizes.client == ClientLook::Hidden {
-            return;
-        }
-
-        let newest = client
-            .newest
-            .iter()
-            .map(|newest| &newest.record)
-            .filter(|record| record.outcome == Outcome::Pending && !client.ends_with_request());
-        let requests = client
-            .requests
-            .iter()
-            .filter(|request| request.sender == RequestSender::Anywhere)
-            .filter(|request| matches!(request.state, Some(RequestState::Sent(_))));
-
-        let waiting = newest.chain(requests.map(|request| &request.record));
-        for asked in NodeSet::from_iter(waiting.filter_map(|record| record.asked_of)).iter() {
-            pen.curve(self.link(LegEnd::Proxy, LegEnd::Node(asked)).0)
-                .dashed(&pen.theme.muted, 2.0, [0.1, 6.0]);
-        }
-    }
-
-    /// The bars of cut links lie over the messages, which would hide them.
-    fn bars(&self, Brush { pen, sizes }: Brush) {
-        for &(from, to) in &self.scene.cuts {
-            let link = self.link(LegEnd::Node(from), LegEnd::Node(to));
-            let half = 13.0 * sizes.unit.max(0.7);
-            let ends =
-                [-half, half].map(|aside| link.at(BAR).along(link.direction(BAR), 0.0, aside));
-            pen.line(&ends)
-                .stroke(&pen.theme.panel, 8.0)
-                .stroke(&pen.theme.bad, 4.0);
-        }
     }
 }

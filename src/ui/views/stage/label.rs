@@ -4,8 +4,8 @@
 use flotilla_app::session::view::{FlightContent, RoleView, Scene, SceneServer};
 use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_simulator::scenario::lesson::PicturePart;
-use flotilla_simulator::sim::{ClockRate, LegEnd, SpanRange};
-use flotilla_text::i18n::{Lang, line_pieces, say, width_in_letters};
+use flotilla_simulator::sim::{ClockRate, LegEnd};
+use flotilla_text::i18n::{line_pieces, width_in_letters};
 use itertools::join;
 
 use super::counter::places_width;
@@ -344,7 +344,6 @@ impl Frame<'_> {
             vote(server, self.scene, texts),
             lease.map(str::to_owned),
             (node.clock != ClockRate::TRUE).then(|| texts.clock(Decimal(node.clock.as_f64()))),
-            distance(node.id, self.scene, self.lang),
         ];
 
         let mut notes = Vec::from_iter(side.map(|side| (side, LineKind::Side)));
@@ -546,18 +545,6 @@ fn vote(server: &SceneServer, scene: &Scene, texts: SceneTexts) -> Option<String
 
     let names = chosen.iter().filter_map(|id| Some(&scene.server(id)?.name));
     Some(texts.vote(&join(names, "+")))
-}
-
-/// Names the latency of their own that the links to all other servers share.
-fn distance(server: NodeId, scene: &Scene, lang: Lang) -> Option<String> {
-    let mut latencies = scene
-        .latencies
-        .iter()
-        .filter(|&&(from, to, _)| from == server || to == server)
-        .map(|&(.., latency)| latency);
-    let latency: SpanRange = latencies.next()?;
-    let links = 1 + latencies.filter(|&other| other == latency).count();
-    (links + 1 == scene.servers.len()).then(|| say!(lang, "{latency} away", latency))
 }
 
 /// Breaks a text into lines of about so many letters.

@@ -1,32 +1,28 @@
-//! The places on the stage. The servers sit on a ring with their labels outside it. The lab's client sits at the left, and
-//! clients that reach every server below the ring. Messages go straight from disc to disc, unless a third server is in the way.
+//! The places on the stage. The servers sit on a ring with their labels outside it. The lab's client and its proxy sit at the
+//! left, and the client of a lesson below the ring. Messages go straight from disc to disc, unless a third server is in the way.
 
 use std::cell::OnceCell;
 use std::f64::consts::{PI, TAU};
 use std::iter::successors;
 
-use flotilla_app::session::view::{Banks, CLIENTS_MAX, Scene};
+use flotilla_app::session::view::{Banks, Scene};
 use flotilla_raft::{NodeId, NodeSet};
-use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::LegEnd;
 
+use super::cast::{Cast, STANDS_MAX};
 use super::river::{self, Mouth, Rivers};
 use super::sizes::{ClientLook, Sizes};
-use super::stands::Stand;
+use super::stands::{Stand, StandOwner};
 use crate::ui::widgets::point::Point;
 
 /// A larger stage without a given scale is drawn at this size and magnified, so that lines and text grow with it.
 const LARGEST: (f64, f64) = (760.0, 560.0);
-/// A stage of this width keeps a column free for the client's seat, which is so wide at text size 1.
-const SEAT_COLUMN: (f64, f64) = (620.0, 7.0);
 /// The ring stands about so far to the left, so that a river has room to bend towards the logs.
 const CHANNEL: f64 = 26.0;
-/// With the shared seat's line, a strip of this height at the foot of the stage holds the lab's marks and two lines of a remark.
+/// A strip of this height at the foot of the stage holds the lab's marks and two lines of a remark.
 const FOOT: f64 = 32.0;
 /// A lower stage cannot spare that strip.
 const LOW: f64 = 300.0;
-/// A lower stage of a phone has no room for both the shared seat and the labels of five servers.
-const SEAT_AND_LABELS: f64 = 190.0;
 /// A narrower stage is that of a phone.
 pub(super) const PHONE_WIDTH: f64 = 430.0;
 /// With more servers, the ring has no labels, and ways may pass over discs.
@@ -75,7 +71,7 @@ struct Route {
     exits: [[f64; 2]; 2],
 }
 
-/// Servers are known by their position in the scene; the shared seat of the clients comes next, and then the stands.
+/// Servers are known by their position in the scene; the shared seat comes next, and then the stands.
 #[derive(Clone, Debug)]
 pub(super) struct Layout {
     /// Pixels of the page for each pixel of the layout.
@@ -89,7 +85,7 @@ pub(super) struct Layout {
     positions: [usize; NodeId::MAX as usize],
     /// The middles of the discs.
     pub seats: Vec<Point>,
-    /// The middle of the client's pill.
+    /// The middle of the shared seat.
     pub client: Point,
     pub stands: Vec<Stand>,
     pub rivers: Rivers,
@@ -113,26 +109,22 @@ impl Layout {
             ..room
         };
 
-        let client = client_look(scene, room);
-        let mut layout = Self::largest(scene.servers.len(), client, scene.seats_client, above_foot);
+        let cast = Cast::of(scene, groups, room);
+        let column = cast.column(room, scene.servers.len());
+        let mut layout = Self::largest(scene.servers.len(), cast.look, column, above_foot);
         layout.size.1 += foot / layout.scale;
-
-        let mut layout = layout.parted(groups, mouths);
-        let mut places = scene.placed_clients().iter().map(|client| client.beside);
-        if is_client_seated(scene, groups) {
-            layout.seat_client(places.next());
-        }
-        layout.with_stands(places)
+        layout.parted(groups, mouths).with_cast(&cast, column)
     }
 
-    /// Takes the largest sizes at which nothing touches. It gives up some of the scale before it gives up the labels.
-    pub fn largest(count: usize, client: ClientLook, seats_client: bool, room: StageRoom) -> Self {
+    /// Takes the largest sizes at which nothing touches. It gives up some of the scale before it gives up the labels. The ring
+    /// leaves a `column` at the left free, whose width is at text size 1.
+    pub fn largest(count: usize, client: ClientLook, column: f64, room: StageRoom) -> Self {
         let (width, height) = room.size;
         let at_scale = |scale: f64| {
             let size = (width / scale, height / scale);
             let mut layouts = Sizes::candidates(client)
                 .filter(|sizes| count <= FEW_SERVERS || !sizes.has_labels)
-                .map(|sizes| Self::seated(count, size, sizes, seats_client));
+                .map(|sizes| Self::seated(count, size, sizes, column));
 
             let mut layout = layouts.next().expect("there are sizes");
             while layout.is_crowded()
@@ -165,10 +157,10 @@ impl Layout {
     }
 
     /// Places the seats clockwise from the bottom.
-    fn seated(count: usize, size: (f64, f64), sizes: Sizes, seats_client: bool) -> Self {
+    fn seated(count: usize, size: (f64, f64), sizes: Sizes, column: f64) -> Self {
         let radius = sizes.radius(1.0);
         let margin = (8.0 * sizes.unit).min(8.0);
-        let edge = if matches!(sizes.client, ClientLook::Sign | ClientLook::Cards) {
+        let edge = if matches!(sizes.client, ClientLook::Stands | ClientLook::Cards) {
             2.0
         } else {
             margin
@@ -197,11 +189,7 @@ impl Layout {
         } else {
             0.0
         };
-        let column = if seats_client && size.0 >= SEAT_COLUMN.0 {
-            SEAT_COLUMN.1 * sizes.text
-        } else {
-            0.0
-        };
+        let column = column * sizes.text;
         let label = if sizes.has_labels_above {
             0.0
         } else {
@@ -400,13 +388,24 @@ impl Layout {
         box_distance(point, self.label(self.seats[of]), self.sizes.label())
     }
 
-    /// The proxy is a point above the two lines, or behind the sign. All of the client's ways begin there.
-    pub fn proxy(&self) -> Point {
-        if self.sizes.client == ClientLook::Sign {
-            return self.client;
+    /// The middle of a disc or a stand. The ways of the shared seat begin at a point above its two lines.
+    fn start_of_ways(&self, position: usize) -> Point {
+        match (self.seats.get(position), self.stand(position)) {
+            (Some(&seat), _) => seat,
+            (None, Some(stand)) => stand.middle,
+            (None, None) => {
+                let above = self.sizes.pill().1 / 2.0 + self.sizes.chip.1 / 2.0 + 3.0;
+                self.client.moved(0.0, -above)
+            }
         }
-        let above = self.sizes.pill().1 / 2.0 + self.sizes.chip.1 / 2.0 + 3.0;
-        self.client.moved(0.0, -above)
+    }
+
+    /// The way from a client to a proxy that has no box of its own.
+    pub fn within_seat(&self, position: usize) -> Curve {
+        let middle = self
+            .stand(position)
+            .map_or(self.client, |stand| stand.middle);
+        Curve::straight(middle, self.start_of_ways(position))
     }
 
     pub fn position_of(&self, id: NodeId) -> usize {
@@ -415,21 +414,36 @@ impl Layout {
 
     /// The position of the client beside this server, if it has a stand.
     pub fn position_beside(&self, server: NodeId) -> Option<usize> {
-        let index = self
-            .stands
-            .iter()
-            .position(|stand| stand.beside == Some(server))?;
+        self.position_of_stand(StandOwner::Client(Some(server)))
+    }
+
+    pub fn position_of_stand(&self, owner: StandOwner) -> Option<usize> {
+        let index = self.stands.iter().position(|stand| stand.owner == owner)?;
         Some(self.seats.len() + 1 + index)
+    }
+
+    /// The position of the first of the lab's clients, also before it has a place in the network.
+    pub fn first_client(&self) -> Option<usize> {
+        let mut owners = self.stands.iter().map(|stand| stand.owner);
+        self.position_of_stand(owners.find(|owner| matches!(owner, StandOwner::Client(_)))?)
     }
 
     fn stand(&self, position: usize) -> Option<&Stand> {
         self.stands.get(position.checked_sub(self.seats.len() + 1)?)
     }
 
+    /// A client here is one without a place in the network.
     pub fn position(&self, place: LegEnd) -> usize {
+        let client = || {
+            self.position_of_stand(StandOwner::Script)
+                .unwrap_or(self.seats.len())
+        };
         match place {
             LegEnd::Node(id) => self.position_of(id),
-            LegEnd::Client | LegEnd::Proxy => self.seats.len(),
+            LegEnd::Client => client(),
+            LegEnd::Proxy => self
+                .position_of_stand(StandOwner::Proxy)
+                .unwrap_or_else(client),
         }
     }
 
@@ -482,7 +496,11 @@ impl Layout {
             return self.curve(to, from).part(1.0, 0.0);
         }
 
-        let [start, end] = [from, to].map(|of| self.seats.get(of).copied().unwrap_or(self.proxy()));
+        let [start, end] = [from, to].map(|position| self.start_of_ways(position));
+        if from.min(to) >= self.seats.len() {
+            return Curve::straight(start, end);
+        }
+
         let control = |bend| start.towards(end, 0.5).towards(self.centre, bend);
         let curves = BENDS.map(|bend| Curve([start, control(bend), end]));
         if self.seats.len() > FEW_SERVERS {
@@ -528,43 +546,13 @@ impl Layout {
     }
 }
 
-pub(super) fn client_look(scene: &Scene, room: StageRoom) -> ClientLook {
-    let (width, height) = room.size;
-    let client = scene.client.as_ref();
-    let Some(client) = client.filter(|_| !scene.hidden.has(PicturePart::Client)) else {
-        return ClientLook::Hidden;
-    };
-
-    // In the lab, the line of the requests tells what this client does. Half a phone has no room for its words.
-    let gives_way = scene.is_free && width < PHONE_WIDTH || width < PHONE_WIDTH / 2.0;
-    if gives_way && client.has_seat && height < SEAT_AND_LABELS {
-        return ClientLook::Hidden;
-    }
-
-    // The shared seat and the buttons *Time out* stand where the lowest labels would go.
-    let is_foot_free =
-        !client.has_seat && !scene.servers.iter().any(|server| server.offers_timeout);
-    if scene.is_free && is_foot_free && width < PHONE_WIDTH * room.scale.unwrap_or(1.0) {
-        ClientLook::Cards
-    } else if scene.is_free || !client.has_seat {
-        ClientLook::Sign
-    } else {
-        ClientLook::TwoLines
-    }
-}
-
-/// The lab's first client keeps its seat while all links are alike. After a cut, it stands on the bank of its server.
-pub(super) fn is_client_seated(scene: &Scene, groups: &[NodeSet]) -> bool {
-    scene.seats_client && scene.client.is_some() && groups.len() <= 1 && scene.cuts.is_empty()
-}
-
 /// Two servers sit side by side, and have room below them for clients.
 fn has_labels_beneath(count: usize, sizes: Sizes) -> bool {
     sizes.client == ClientLook::Cards && sizes.has_labels && count > 2
 }
 
 const fn position_count(servers: usize) -> usize {
-    servers + 1 + CLIENTS_MAX
+    servers + 1 + STANDS_MAX
 }
 
 /// The angle at so many seats clockwise from the bottom of the ring. A whole number is a gap between two seats.
@@ -613,6 +601,29 @@ impl Curve {
         self.blossom(0.0, t).direction(self.blossom(1.0, t))
     }
 
+    /// The distance between its ends, and 1 at least.
+    pub fn chord(self) -> f64 {
+        self.0[0].distance(self.0[2]).max(1.0)
+    }
+
+    /// A link bends little, so a few steps along its tangent find its nearest point.
+    pub fn nearest(self, point: Point) -> Point {
+        let t = (0..5).fold(0.5, |t: f64, _| {
+            let at = self.at(t);
+            let direction = self.direction(t);
+            let ahead = (point.x - at.x) * direction.x + (point.y - at.y) * direction.y;
+            (t + ahead / self.chord()).clamp(0.0, 1.0)
+        });
+        self.at(t)
+    }
+
+    /// `true` if it passes through the area. Near the area, it counts as straight.
+    pub fn touches(self, (middle, (width, height)): Area) -> bool {
+        let nearest = self.nearest(middle);
+        let normal = middle.direction(nearest);
+        2.0 * middle.distance(nearest) < width * normal.x.abs() + height * normal.y.abs()
+    }
+
     /// Returns the control point of the part from `s` to `t`.
     fn blossom(self, s: f64, t: f64) -> Point {
         let [from, control, to] = self.0;
@@ -641,37 +652,37 @@ mod tests {
     #[test]
     fn nothing_overlaps_at_any_size() {
         for stage in STAGES {
-            let looks = [ClientLook::Hidden, ClientLook::Sign, ClientLook::TwoLines];
+            let looks = [ClientLook::Hidden, ClientLook::Stands, ClientLook::TwoLines];
             for (count, client) in
                 (1..=FEW_SERVERS).flat_map(|count| looks.map(|look| (count, look)))
             {
-                let layout = Layout::largest(count, client, false, stage.into());
+                let layout = Layout::largest(count, client, 0.0, stage.into());
                 assert!(!layout.is_crowded(), "{count} on {stage:?}");
                 assert!(layout.sizes.has_commands(), "{count} on {stage:?}");
             }
         }
-        assert!(!Layout::largest(64, ClientLook::TwoLines, false, STAGES[3].into()).is_crowded());
+        assert!(!Layout::largest(64, ClientLook::TwoLines, 0.0, STAGES[3].into()).is_crowded());
     }
 
     #[test]
     fn servers_have_labels_on_a_laptop_and_a_phone() {
         for (count, stage) in [(5, STAGES[5]), (9, STAGES[5]), (5, STAGES[1])] {
             assert!(
-                Layout::largest(count, ClientLook::TwoLines, false, stage.into())
+                Layout::largest(count, ClientLook::TwoLines, 0.0, stage.into())
                     .sizes
                     .has_labels,
                 "{count} on {stage:?}"
             );
         }
         assert!(
-            Layout::largest(5, ClientLook::TwoLines, false, STAGES[5].into())
+            Layout::largest(5, ClientLook::TwoLines, 0.0, STAGES[5].into())
                 .sizes
                 .unit
                 > 0.89
         );
         // The ring of a phone of 390 × 664 is lowest while there are two leaders.
         assert!(
-            Layout::largest(5, ClientLook::Sign, false, (374.0, 191.0).into())
+            Layout::largest(5, ClientLook::Stands, 0.0, (374.0, 191.0).into())
                 .sizes
                 .has_labels
         );
@@ -685,7 +696,7 @@ mod tests {
                     (first..first + size).map(|seat| NodeId::from_index(seat % count)),
                 );
                 let groups = [side, NodeSet::first(count).difference(side)];
-                let layout = Layout::largest(count, ClientLook::Sign, false, stage.into())
+                let layout = Layout::largest(count, ClientLook::Stands, 0.0, stage.into())
                     .parted(&groups, &[]);
 
                 let mut water = layout.rivers.courses.iter().flatten();
@@ -710,7 +721,7 @@ mod tests {
                 width: 24.0,
             };
             let mouths = Vec::from_iter((1..groups.len()).map(mouth));
-            let layout = Layout::largest(count, ClientLook::TwoLines, false, stage.into())
+            let layout = Layout::largest(count, ClientLook::TwoLines, 0.0, stage.into())
                 .parted(&groups, &mouths);
             let case = format!("{groups:?} on {stage:?}");
             assert_eq!(layout.rivers.courses.len(), mouths.len(), "{case}");

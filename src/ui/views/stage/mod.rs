@@ -5,6 +5,7 @@
 //! `motion`s, and `frame` draws it on one canvas, at the places of the `layout`. Transparent buttons
 //! over the canvas serve hands, keys and screen readers.
 
+mod cast;
 mod client_card;
 mod clients;
 mod commit_note;
@@ -20,12 +21,14 @@ mod harm;
 mod headline;
 mod label;
 mod layout;
+mod links;
 mod marks;
 mod message_buttons;
 mod motion;
 mod names;
 mod player;
 mod poster;
+mod proxy;
 mod rafts;
 pub(crate) mod ribbon;
 mod river;
@@ -56,7 +59,10 @@ pub(crate) use harm::harm_picture;
 pub(crate) use headline::{entry_chip, headline};
 use layout::StageRoom;
 use marks::Brush;
-use player::{MENU_BUTTON, MenuOpener, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip};
+use player::{
+    MENU_BUTTON, MenuOpener, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip,
+    StandElement,
+};
 use river::Mouth;
 pub(crate) use signs::legend;
 pub(crate) use sizes::Sizes;
@@ -197,16 +203,18 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     };
 
     let is_right = |middle: Point| size.is_some_and(|(width, _)| middle.x > width / 2.0);
-    let stands = overlay
-        .placed
-        .iter()
-        .map(|&(client, (middle, width, height))| {
-            let style = place(middle, width, height);
-            match client {
-                Some(client) => client_button(&client, style, is_right(middle), props, lang),
-                None => client_before_request(style, lang),
+    let stands = overlay.stands.iter().enumerate();
+    let stands = stands.map(|(position, &(ref element, (middle, width, height)))| {
+        let style = place(middle, width, height);
+        let (label, term) = match element {
+            StandElement::Client(client) => {
+                return client_button(client, style, is_right(middle), props, lang);
             }
-        });
+            StandElement::Proxy(label) => (label, Some("proxy")),
+            StandElement::Other(label) => (label, None),
+        };
+        html! { <div key={format!("stand-{position}")} class="stage-client" role="img" aria-label={label.clone()} data-term={term} {style} /> }
+    });
     let class = classes!(
         "stage-sheet",
         overlay.is_of_knowledge.then_some("of-knowledge"),
@@ -350,12 +358,6 @@ fn menu_opener(
             <span {class} {style} data-term={term} />
         }
     }
-}
-
-fn client_before_request(style: String, lang: Lang) -> Html {
-    let texts = SceneTexts::new(lang);
-    let label = labelled(texts.client(), texts.is_you(), lang);
-    html! { <div key="seat" class="stage-client" role="img" aria-label={label} {style} /> }
 }
 
 fn client_button(

@@ -180,7 +180,8 @@ impl<'a> Frame<'a> {
         let mut areas = Vec::from_iter(worded.map(|mark| (mark.middle, mark.size)));
         areas.extend(self.unsent_areas());
         areas.extend(self.counter_areas());
-        areas.extend(self.latency_badges());
+        areas.extend(self.link_badges().iter().map(|badge| badge.area));
+        areas.extend(self.setback_area());
         areas.push((layout.client, layout.sizes.pill()));
         areas
     }

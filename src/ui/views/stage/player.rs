@@ -8,15 +8,19 @@ use flotilla_app::session::view::{
     ClientView, NodeView, RoleView, Scene, SceneClient, SceneServer,
 };
 use flotilla_raft::{NodeId, NodeSet, Term};
-use flotilla_text::i18n::{Lang, labelled, paragraph, say};
+use flotilla_text::i18n::{Lang, labelled, list, paragraph, say};
 use web_sys::HtmlCanvasElement;
 
+use super::cast::Cast;
 use super::frame::{Attention, Frame};
 use super::label::LabelBox;
-use super::layout::{FEW_SERVERS, Layout, StageRoom, client_look, is_client_seated};
+use super::layout::{FEW_SERVERS, Layout, StageRoom};
 use super::message_buttons::MessageButton;
 use super::motion::Motions;
+use super::proxy::setback_lines;
 use super::river::Mouth;
+use super::sizes::ClientLook;
+use super::stands::{Stand, StandForm, StandOwner};
 use super::target::HitTarget;
 use super::texts::{SceneTexts, client_lines};
 use super::timer_note::TimerNote;
@@ -67,14 +71,22 @@ impl PlayerInputs {
 pub(super) struct Overlay {
     pub buttons: Vec<ServerButton>,
     pub messages: Vec<MessageButton>,
-    /// The pill's middle, width, height and text.
+    /// The shared seat's middle, width, height and text.
     pub client: Option<(Point, f64, f64, String)>,
-    /// Each stand with its client. The seat has none before the first request.
-    pub placed: Vec<(Option<ClientView>, LabelBox)>,
+    pub stands: Vec<(StandElement, LabelBox)>,
     pub timer_note: Option<TimerNote>,
     pub tip: Option<StageTip>,
     pub is_pointing: bool,
     pub is_of_knowledge: bool,
+}
+
+#[derive(Clone, PartialEq)]
+pub(super) enum StandElement {
+    /// One of the lab's clients, which has a card.
+    Client(ClientView),
+    /// These two have their words for a screen reader.
+    Proxy(String),
+    Other(String),
 }
 
 /// Explains the thing under the mouse.
@@ -177,13 +189,9 @@ impl StagePlayer {
             }
         }
 
-        let clients = |scene: &Scene| {
-            let places = Vec::from_iter(scene.placed_clients().iter().map(|client| client.beside));
-            let is_seated = is_client_seated(scene, &groups);
-            (places, is_seated, client_look(scene, setting.room))
-        };
+        let cast = |scene: &Scene| Cast::of(scene, &groups, setting.room);
         let layout = before
-            .filter(|before| clients(&before.scene) == clients(&scene))
+            .filter(|before| cast(&before.scene) == cast(&scene))
             .filter(|before| before.groups == groups && before.mouths == mouths)
             .map(|before| before.layout);
         let mut layout =
@@ -250,9 +258,9 @@ impl StagePlayer {
             client: scene
                 .client
                 .as_ref()
-                .filter(|client| client.has_seat)
+                .filter(|_| layout.sizes.client == ClientLook::TwoLines)
                 .map(|client| shown.client_pill(client)),
-            placed: shown.placed_clients(),
+            stands: shown.stand_elements(&frame),
             timer_note: shown.timer_note(),
             tip,
             is_of_knowledge: scene.viewer.is_some(),
@@ -396,12 +404,9 @@ impl Shown {
     /// See [`Overlay::client`].
     fn client_pill(&self, client: &SceneClient) -> (Point, f64, f64, String) {
         let Self {
-            setting,
-            scene,
-            layout,
-            ..
+            setting, layout, ..
         } = self;
-        let [title, state] = client_lines(client, scene, setting.lang).swap_remove(0);
+        let [title, state] = client_lines(client, setting.lang).swap_remove(0);
         let (width, height) = layout.sizes.pill();
 
         // The number of waiting clients changes in every frame of a load.
@@ -419,13 +424,38 @@ impl Shown {
         )
     }
 
-    fn placed_clients(&self) -> Vec<(Option<ClientView>, LabelBox)> {
+    fn stand_elements(&self, frame: &Frame) -> Vec<(StandElement, LabelBox)> {
+        let lang = self.setting.lang;
         let scale = self.layout.scale;
-        let mut clients = self.scene.placed_clients().iter().copied();
+        let element = |stand: &Stand| {
+            if let Some(&client) = frame.client_at(stand) {
+                return StandElement::Client(client);
+            }
+
+            // A small stand leaves out words that a screen reader should get.
+            let words = frame.words_of(&Stand {
+                form: StandForm::Wide,
+                ..*stand
+            });
+            let label = labelled(&words.name, &words.belief, lang);
+            match self
+                .scene
+                .proxy()
+                .filter(|_| stand.owner == StandOwner::Proxy)
+            {
+                Some(proxy) => {
+                    let setback = proxy.setback.map(|setback| setback_lines(setback, lang));
+                    let parts = [label].into_iter().chain(setback.into_iter().flatten());
+                    StandElement::Proxy(list(parts, lang))
+                }
+                None => StandElement::Other(label),
+            }
+        };
+
         let stands = self.layout.stands.iter().map(|stand| {
             let (width, height) = stand.size;
             let area = (stand.middle.times(scale), width * scale, height * scale);
-            (clients.next(), area)
+            (element(stand), area)
         });
         stands.collect()
     }

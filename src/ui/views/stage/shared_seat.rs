@@ -1,4 +1,4 @@
-//! Draws the clients that reach every server, below the ring: a laptop with one line in the lab, and elsewhere with two.
+//! Draws the client of a lesson or a figure below the ring: a laptop with two lines, which the caption can refer to.
 
 use flotilla_app::session::view::SceneClient;
 use flotilla_simulator::sim::Outcome;
@@ -19,56 +19,21 @@ const REPLY_SIZE: f64 = 1.45;
 
 impl Frame<'_> {
     pub fn shared_seat(&self, brush: Brush) {
-        let seated = self.scene.client.as_ref().filter(|client| client.has_seat);
-        match (seated, brush.sizes.client) {
-            (Some(client), ClientLook::Sign) => self.client_sign(brush, client),
-            (Some(client), ClientLook::TwoLines) => self.client_in_full(brush, client),
-            (None, _) | (_, ClientLook::Hidden | ClientLook::Cards) => {}
+        if let Some(client) = &self.scene.client
+            && brush.sizes.client == ClientLook::TwoLines
+        {
+            self.client_in_full(brush, client);
         }
     }
 
     /// The colour for the outcome of the operation that the stage names, once it has one.
     fn verdict<'p>(&self, pen: &'p Pen, client: &SceneClient) -> Option<&'p str> {
-        let newest = client.newest.as_ref().filter(|_| !self.scene.has_chips())?;
+        let newest = client.newest.as_ref()?;
         if newest.flaw.is_some() {
             return Some(&pen.theme.bad);
         }
         let is_done = client.pending == 0 && matches!(newest.record.outcome, Outcome::Ok(_));
         is_done.then_some(&pen.theme.good)
-    }
-
-    /// The sign says only what the list of requests does not.
-    fn client_sign(&self, Brush { pen, sizes }: Brush, client: &SceneClient) {
-        let scene = self.scene;
-        let unit = 0.65 * sizes.text;
-        let room = self.room_for_words(unit);
-        let font = Font::Plain(sizes.text);
-        let has_news = client.placed.is_some()
-            || scene.groups.len() > 1
-            || client.clients > 0 && !scene.has_chips();
-
-        let mut text = String::new();
-        for [title, state] in client_lines(client, scene, self.lang) {
-            text = if has_news {
-                format!("{title} · {state}")
-            } else {
-                title
-            };
-            if pen.measure(&text, font) <= room {
-                break;
-            }
-        }
-
-        let (text, width) = shortened(pen, text, font, room);
-        let verdict = self.verdict(pen, client);
-        let start = self.body(pen, unit, width, verdict);
-        pen.write_at(
-            Anchor::Start,
-            &text,
-            start,
-            font,
-            verdict.unwrap_or(&pen.theme.muted),
-        );
     }
 
     /// Of the ways to say it, it takes the first that fits the stage.
@@ -86,7 +51,7 @@ impl Frame<'_> {
             Font::Plain(sizes.text)
         };
         let fonts = [Font::Bold(sizes.text + 1.0), state_font];
-        let mut wordings = client_lines(client, self.scene, self.lang);
+        let mut wordings = client_lines(client, self.lang);
         let fits = |lines: &[String; 2]| {
             lines
                 .iter()
@@ -146,7 +111,7 @@ impl Frame<'_> {
 }
 
 /// Cuts a text to a width, and returns it with its own width.
-fn shortened(pen: &Pen, text: String, font: Font, room: f64) -> (String, f64) {
+pub(super) fn shortened(pen: &Pen, text: String, font: Font, room: f64) -> (String, f64) {
     let width = pen.measure(&text, font);
     if width <= room {
         return (text, width);

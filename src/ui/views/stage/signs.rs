@@ -33,7 +33,9 @@ catalogue! {
         Joint: "a decision needs majorities of both the old and the new configuration";
         Suspect: "involved in the reported problem";
         River: "a partition: no server hears the other side";
-        Cut: "a cut link, marked on the side that cannot send";
+        Link: "a link that works: once one link differs from the others, all are drawn";
+        OneWay: "a link that works in one direction only";
+        Cut: "one end of a cut link";
         Lost: "a lost message";
         Unsent: "a message that has not left its server yet: a crash of that server loses it";
         PreVote: "would you vote for me? (PreVote)";
@@ -69,7 +71,14 @@ impl LegendSign {
         Self::Joint,
         Self::Suspect,
     ];
-    const NETWORK: [Self; 4] = [Self::Unsent, Self::Lost, Self::Cut, Self::River];
+    const NETWORK: [Self; 6] = [
+        Self::Unsent,
+        Self::Lost,
+        Self::Link,
+        Self::OneWay,
+        Self::Cut,
+        Self::River,
+    ];
 
     pub(crate) const fn of_content(content: &FlightContent) -> Self {
         use flotilla_raft::InstallResult;
@@ -133,12 +142,15 @@ impl LegendSign {
                 ]);
                 river.stroke(&theme.bank, 14.0).stroke(&theme.water, 11.0);
             }
-            Self::Cut => {
-                pen.shape(at, 1.0, [(-22.0, 0.0), (22.0, 0.0)])
-                    .stroke(&theme.muted, 1.25);
-                pen.shape(at, 1.0, [(-10.0, -8.0), (-10.0, 8.0)])
-                    .stroke(&theme.bad, 3.0);
+            Self::Link | Self::OneWay => {
+                let end = at.moved(22.0, 0.0);
+                pen.line(&[at.moved(-22.0, 0.0), end.moved(-3.0, 0.0)])
+                    .stroke(&theme.ink, brush.link_width());
+                if self == Self::OneWay {
+                    brush.arrow_head(end.moved(3.0, 0.0), Point::new(1.0, 0.0), &theme.ink);
+                }
             }
+            Self::Cut => brush.stub(at.moved(-10.0, 0.0), at.moved(10.0, 0.0)),
             Self::Unsent => {
                 tag_frame(pen, at, (TAG.0, SAMPLE.1 - 4.0), &theme.ink);
                 pen.write("→S2", at, Font::Bold(brush.sizes.text), &theme.ink);

@@ -24,10 +24,11 @@ pub(super) const BUNDLE_GAP: f64 = 2.0;
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum ClientLook {
     Hidden,
-    /// One line at the edge. The lab lists its requests beside the stage.
-    Sign,
-    /// Only the cards of the lab's clients, on a narrow stage. The two lowest labels make room for them.
+    /// Each has a stand outside the ring.
+    Stands,
+    /// The same on a narrow stage. The two lowest labels make room for the stands.
     Cards,
+    /// The client of a lesson or a figure has a seat below the ring.
     TwoLines,
 }
 
@@ -255,12 +256,16 @@ impl Sizes {
         }
     }
 
+    /// The length of the head of a link that works in one direction.
+    pub fn arrow_head(&self) -> f64 {
+        (17.0 * self.unit).max(10.0)
+    }
+
     /// The least width of the client's pill, and its height.
     pub fn pill(&self) -> (f64, f64) {
         match self.client {
             ClientLook::Hidden => (0.0, 0.0),
-            ClientLook::Cards => (0.0, 1.5 * self.text),
-            ClientLook::Sign => (4.5 * self.text, 1.5 * self.text),
+            ClientLook::Stands | ClientLook::Cards => (0.0, 1.5 * self.text),
             ClientLook::TwoLines => (9.0 * self.text, 3.4 * self.text),
         }
     }

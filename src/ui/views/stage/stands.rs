@@ -1,4 +1,4 @@
-//! Finds a stand for each of the lab's clients that covers nothing: the seat at the left, or a place near its server, on its bank.
+//! Finds a stand that covers nothing for each client and for the proxy: a seat at the left, or a place near a server, on its bank.
 
 use std::f64::consts::TAU;
 
@@ -16,7 +16,14 @@ const DIRECTIONS: u32 = 36;
 const DISTANCES: u32 = 12;
 /// The search for the seat tries so many columns and rows in the left third of the stage. It spares the upper
 /// quarter, where a note or a button may stand.
-const SEAT_GRID: (u32, u32) = (12, 32);
+const SEAT_GRID: (u32, u32) = (13, 32);
+/// The gap between the proxy and a client beside it or below it, at text size 1.
+const PROXY_GAPS: (f64, f64) = (5.0, 2.4);
+/// The proxy's line to a server needs this length at text size 1. Each pixel that it lacks has that cost.
+const ATTEMPT_GAP: f64 = 3.0;
+const SHORT_LINE: f64 = 10.0;
+/// The cost of a client that stands at a right angle to its best direction from the proxy is about 1.4 times this, at text size 1.
+const ASIDE: f64 = 12.0;
 /// The cards of a phone are so much narrower and lower, at text size 1.
 const TIGHTER: f64 = 0.4;
 /// The cost of a stand counts in pixels from its best distance. These are the costs of a pixel that covers something, of a
@@ -31,12 +38,35 @@ const AMONG_MESSAGES: f64 = 1.25 * StandForm::Name.cost();
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Stand {
-    /// `None` for the seat before the first request, which gives the client its server.
-    pub beside: Option<NodeId>,
+    pub owner: StandOwner,
     /// The middle of the card.
     pub middle: Point,
     pub size: (f64, f64),
     pub form: StandForm,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum StandOwner {
+    /// The lab's client beside this server. `None` before the first request, which gives the client its server.
+    Client(Option<NodeId>),
+    /// All clients without a place in the network: those of a load, a script or a task.
+    Script,
+    Proxy,
+}
+
+impl StandOwner {
+    /// Only a client has a laptop, and only where it is not among the servers.
+    fn forms(self, is_seated: bool) -> &'static [StandForm] {
+        use StandForm::{Body, Letter, Name, NarrowBody, Tall, Wide};
+
+        match self {
+            Self::Proxy => &[Wide, Tall, Name],
+            Self::Client(_) | Self::Script if is_seated => {
+                &[Body, NarrowBody, Wide, Tall, Name, Letter]
+            }
+            Self::Client(_) | Self::Script => &[Wide, Tall, Name, Letter],
+        }
+    }
 }
 
 /// The room that a stand has for the client's name and its belief.
@@ -56,9 +86,6 @@ pub(super) enum StandForm {
 }
 
 impl StandForm {
-    const BODIES: [Self; 2] = [Self::Body, Self::NarrowBody];
-    const CARDS: [Self; 4] = [Self::Wide, Self::Tall, Self::Name, Self::Letter];
-
     /// The width and the height, at text size 1.
     const fn size(self) -> (f64, f64) {
         match self {
@@ -85,7 +112,7 @@ impl StandForm {
 }
 
 impl Stand {
-    fn new(beside: Option<NodeId>, middle: Point, form: StandForm, sizes: Sizes) -> Self {
+    fn new(owner: StandOwner, middle: Point, form: StandForm, sizes: Sizes) -> Self {
         let (width, height) = form.size();
         let tightening = if sizes.client == ClientLook::Cards {
             TIGHTER
@@ -93,7 +120,7 @@ impl Stand {
             0.0
         };
         Self {
-            beside,
+            owner,
             middle,
             size: (
                 (width - tightening) * sizes.text,
@@ -115,52 +142,80 @@ impl Stand {
 
 impl Layout {
     /// The seat lies at the left, level with a gap of the ring, so that requests pass between two servers. It depends on no
-    /// server, so the client stays there when the leader changes.
-    pub fn seat_client(&mut self, beside: Option<NodeId>) {
+    /// server, so its owner stays there when the leader changes. `inset` and `down` are at text size 1.
+    pub fn seat(&mut self, owner: StandOwner, inset: f64, down: f64) {
         let text = self.sizes.text;
         let count = self.seats.len();
         let gap = self.on_ring(angle((count as f64 / 4.0).round(), count));
-        let best = Point::new(6.0 * text, gap.y);
+        let best = Point::new(inset * text, gap.y + down * text);
 
         let mut stands = Vec::new();
-        for (column, row) in iproduct!(0..SEAT_GRID.0, SEAT_GRID.1 * 3 / 8..=SEAT_GRID.1) {
+        for (column, row) in iproduct!(0..SEAT_GRID.0, SEAT_GRID.1 / 4..=SEAT_GRID.1) {
             let middle = Point::new(
-                self.size.0 / 3.0 * f64::from(column) / f64::from(SEAT_GRID.0),
+                self.size.0 / 3.0 * f64::from(column) / f64::from(SEAT_GRID.0 - 1),
                 self.size.1 * f64::from(row) / f64::from(SEAT_GRID.1),
             );
-            for form in StandForm::BODIES.into_iter().chain(StandForm::CARDS) {
-                let stand = self.within_stage(Stand::new(beside, middle, form, self.sizes));
-                let cost = stand.middle.distance(best)
-                    + text * form.cost()
-                    + AMONG_MESSAGES * text * f64::from(self.outwardness(stand.middle) < 0.9)
-                    + OVERLAP * self.covered(&stand);
+            for &form in owner.forms(true) {
+                let stand = self.within_stage(Stand::new(owner, middle, form, self.sizes));
+                let cost = stand.middle.distance(best) + self.cost_anywhere(&stand);
                 stands.push((cost, stand));
             }
         }
 
-        let cheapest = stands
-            .into_iter()
-            .min_by(|one, other| one.0.total_cmp(&other.0));
-        self.stands.extend(cheapest.map(|(_, stand)| stand));
+        let stand = cheapest(stands, |stand| water_in(stand, &self.rivers));
+        self.stands.push(stand);
     }
 
-    /// An earlier client keeps its stand when a later one comes.
-    pub fn with_stands(mut self, places: impl Iterator<Item = NodeId>) -> Self {
-        for beside in places {
-            if let Some(&seat) = self.seats.get(self.position_of(beside)) {
-                self.add_stand(beside, seat);
-            }
+    /// A client stands on the proxy's bank, with room for a request between them: at its left if the stage `is_wide`, and else
+    /// below it.
+    pub fn stand_at_proxy(&mut self, owner: StandOwner, is_wide: bool) {
+        let Some(&proxy) = self
+            .stands
+            .iter()
+            .find(|stand| stand.owner == StandOwner::Proxy)
+        else {
+            return;
+        };
+        let text = self.sizes.text;
+        let (wished, gap) = if is_wide {
+            (Point::new(-1.0, 0.0), PROXY_GAPS.0 * text)
+        } else {
+            (Point::new(0.0, 1.0), PROXY_GAPS.1 * text)
+        };
+        // A client behind the proxy has little to say, and a script's client has its operation.
+        let forms = match owner.forms(true) {
+            [StandForm::Body, narrower @ ..] if owner != StandOwner::Script => narrower,
+            forms => forms,
+        };
+
+        let mut stands = Vec::new();
+        for (direction, distance, &form) in iproduct!(0..DIRECTIONS, 0..DISTANCES, forms) {
+            let turn = TAU * f64::from(direction) / f64::from(DIRECTIONS);
+            let middle = proxy.middle.polar(turn, (3.0 + f64::from(distance)) * text);
+            let stand = self.within_stage(Stand::new(owner, middle, form, self.sizes));
+
+            let both = (stand.size.0 + proxy.size.0, stand.size.1 + proxy.size.1);
+            let between = box_distance(stand.middle, proxy.middle, both);
+            let aside = proxy.middle.direction(stand.middle).distance(wished);
+            let cost =
+                3.0 * (between - gap).abs() + ASIDE * text * aside + self.cost_anywhere(&stand);
+            stands.push((cost, stand));
         }
-        self
+
+        let stand = cheapest(stands, |stand| {
+            wetness(stand, proxy.middle, &self.rivers, WRONG_BANK)
+        });
+        self.stands.push(stand);
     }
 
     /// A client stands clear of the beds that any river may take, so that a cut need not move it. It moves only if the
-    /// river of this cut would still leave it in the water, or on the wrong bank.
-    fn add_stand(&mut self, beside: NodeId, seat: Point) {
+    /// river of this cut would still leave it in the water, or on the wrong bank. An earlier client keeps its stand.
+    pub fn stand_beside(&mut self, owner: StandOwner, server: NodeId) {
+        let Some(&seat) = self.seats.get(self.position_of(server)) else {
+            return;
+        };
         let beds = river::beds(self);
-        let usual = self.best_stand(beside, seat, |stand| {
-            wetness(stand, seat, &beds, BEYOND_BED)
-        });
+        let usual = self.best_stand(owner, seat, |stand| wetness(stand, seat, &beds, BEYOND_BED));
 
         let mut rivers = self.rivers.clone();
         rivers.avoid(&usual, seat, self.sizes.unit);
@@ -170,46 +225,52 @@ impl Layout {
             return;
         }
 
-        let stand = self.best_stand(beside, seat, |stand| {
+        let stand = self.best_stand(owner, seat, |stand| {
             wetness(stand, seat, &self.rivers, WRONG_BANK)
         });
         self.rivers.avoid(&stand, seat, self.sizes.unit);
         self.stands.push(stand);
     }
 
-    fn best_stand(&self, beside: NodeId, seat: Point, wetness: impl Fn(&Stand) -> f64) -> Stand {
+    fn best_stand(&self, owner: StandOwner, seat: Point, wetness: impl Fn(&Stand) -> f64) -> Stand {
         let text = self.sizes.text;
         let mut stands = Vec::new();
         for direction in 0..DIRECTIONS {
             for distance in 0..DISTANCES {
                 let turn = TAU * f64::from(direction) / f64::from(DIRECTIONS);
                 let length = self.sizes.radius(1.0) + (2.0 + 0.8 * f64::from(distance)) * text;
-                for form in StandForm::CARDS {
+                for &form in owner.forms(false) {
                     let stand = self.within_stage(Stand::new(
-                        Some(beside),
+                        owner,
                         seat.polar(turn, length),
                         form,
                         self.sizes,
                     ));
-                    let cost = self.awkwardness(&stand, seat) + OVERLAP * self.covered(&stand);
+                    let cost = self.awkwardness(&stand, seat) + self.cost_anywhere(&stand);
                     stands.push((cost, stand));
                 }
             }
         }
-        stands.sort_by(|one, other| one.0.total_cmp(&other.0));
+        cheapest(stands, wetness)
+    }
 
-        // Measuring the rivers is slow, so only a stand that may still be the best is measured.
-        let mut best = (f64::MAX, stands[0].1);
-        for (on_land, stand) in stands {
-            if on_land >= best.0 {
-                break;
+    /// The cost of its form, and of what it covers or crowds.
+    fn cost_anywhere(&self, stand: &Stand) -> f64 {
+        let is_inside = self.outwardness(stand.middle) < 0.9;
+        let gaps = self
+            .seats
+            .iter()
+            .map(|&seat| stand.distance(seat) - self.sizes.radius(1.0));
+        let lack = match stand.owner {
+            StandOwner::Proxy => {
+                (ATTEMPT_GAP * self.sizes.text - gaps.fold(f64::MAX, f64::min)).max(0.0)
             }
-            let cost = on_land + wetness(&stand);
-            if cost < best.0 {
-                best = (cost, stand);
-            }
-        }
-        best.1
+            StandOwner::Client(_) | StandOwner::Script => 0.0,
+        };
+
+        self.sizes.text * (stand.form.cost() + AMONG_MESSAGES * f64::from(is_inside))
+            + SHORT_LINE * lack
+            + OVERLAP * self.covered(stand)
     }
 
     /// The gap around a card. A phone has no room for one.
@@ -246,8 +307,6 @@ impl Layout {
             + 2.0 * (1.3 * length - to_other).max(0.0)
             + 30.0 * text * (1.1 - self.outwardness(stand.middle)).max(0.0)
             + 2.0 * text * f64::from(is_behind_label)
-            + AMONG_MESSAGES * text * f64::from(self.outwardness(stand.middle) < 0.9)
-            + text * stand.form.cost()
     }
 
     /// The sum of its overlaps with the servers, their labels and buttons, and the other clients, in pixels.
@@ -255,7 +314,11 @@ impl Layout {
         let sizes = self.sizes;
         let radius = sizes.radius(1.0);
         let gap = self.gap();
-        let mut covered = stand.overlap(self.client, (3.0 * sizes.pill().0, sizes.pill().1)) / 10.0;
+        let mut covered = if sizes.client == ClientLook::TwoLines {
+            stand.overlap(self.client, (3.0 * sizes.pill().0, sizes.pill().1)) / 10.0
+        } else {
+            0.0
+        };
         for &seat in &self.seats {
             covered += 3.0 * (radius + 2.0 - stand.distance(seat)).max(0.0);
             if gap > 0.0 {
@@ -265,8 +328,9 @@ impl Layout {
             // A star may stand above the disc.
             covered += stand.overlap(seat.moved(0.0, -radius), (1.4 * radius, 30.0 * sizes.unit));
             if sizes.has_labels {
+                // The count of a leader is wider than its label.
                 let (middle, size) = self.longest_label(seat);
-                covered += stand.overlap(middle, (size.0 + 2.0 * gap, size.1 + gap));
+                covered += stand.overlap(middle, (size.0 + 5.0 * gap, size.1 + gap));
             }
             // A phone has no such buttons.
             if !sizes.has_labels && gap > 0.0 {
@@ -285,6 +349,24 @@ impl Layout {
     }
 }
 
+/// `stands` has each with its cost on dry land, and is not empty.
+fn cheapest(mut stands: Vec<(f64, Stand)>, wetness: impl Fn(&Stand) -> f64) -> Stand {
+    stands.sort_by(|one, other| one.0.total_cmp(&other.0));
+
+    // Measuring the rivers is slow, so only a stand that may still be the best is measured.
+    let mut best = (f64::MAX, stands[0].1);
+    for (on_land, stand) in stands {
+        if on_land >= best.0 {
+            break;
+        }
+        let cost = on_land + wetness(&stand);
+        if cost < best.0 {
+            best = (cost, stand);
+        }
+    }
+    best.1
+}
+
 /// `true` if a river runs between the stand and the seat of its server.
 fn is_across(stand: &Stand, seat: Point, rivers: &Rivers) -> bool {
     rivers
@@ -301,8 +383,13 @@ fn is_dry(stand: &Stand, seat: Point, rivers: &Rivers) -> bool {
 /// Returns the cost of the water in a stand, or `across` if a river parts the stand from its server.
 fn wetness(stand: &Stand, seat: Point, rivers: &Rivers, across: f64) -> f64 {
     if is_across(stand, seat, rivers) {
-        return across;
+        across
+    } else {
+        water_in(stand, rivers)
     }
+}
+
+fn water_in(stand: &Stand, rivers: &Rivers) -> f64 {
     let water = rivers.courses.iter().flatten();
     let depths = water.map(|&middle| rivers.width / 2.0 - stand.distance(middle));
     WATER * depths.fold(0.0, f64::max)
@@ -315,12 +402,21 @@ mod tests {
 
     use super::*;
 
+    impl Layout {
+        fn with_stands(mut self, places: impl Iterator<Item = NodeId>) -> Self {
+            for server in places {
+                self.stand_beside(StandOwner::Client(Some(server)), server);
+            }
+            self
+        }
+    }
+
     #[test]
     fn river_makes_way_for_the_client_of_an_isolated_server() {
         for stage in [(460.0, 404.0), (660.0, 404.0), (374.0, 215.0)] {
             let top = NodeId::from_index(0);
             let alone = NodeSet::from_iter([top]);
-            let layout = Layout::largest(5, ClientLook::Sign, false, stage.into())
+            let layout = Layout::largest(5, ClientLook::Stands, 0.0, stage.into())
                 .parted(&[alone, NodeSet::first(5).difference(alone)], &[])
                 .with_stands([top].into_iter());
 
@@ -336,7 +432,7 @@ mod tests {
     fn client_cards_on_a_phone_have_room_for_the_belief() {
         for stage in [(374.0, 197.0), (374.0, 190.0), (344.0, 190.0)] {
             for server in (0..5).map(NodeId::from_index) {
-                let layout = Layout::largest(5, ClientLook::Cards, false, stage.into())
+                let layout = Layout::largest(5, ClientLook::Cards, 0.0, stage.into())
                     .parted(&[NodeSet::first(5)], &[])
                     .with_stands([server].into_iter());
 
@@ -360,14 +456,17 @@ mod tests {
                 let server = |offset| NodeId::from_index((first + offset) % count);
                 let minority = NodeSet::from_iter((0..count / 2).map(server));
                 let groups = [minority, NodeSet::first(count).difference(minority)];
-                let layout = Layout::largest(count, ClientLook::Sign, false, stage.into())
+                let layout = Layout::largest(count, ClientLook::Stands, 0.0, stage.into())
                     .parted(&groups, &[])
                     .with_stands([server(0), server(count - 1)].into_iter());
 
                 assert_eq!(layout.stands.len(), 2);
                 for stand in &layout.stands {
                     let case = format!("{stand:?} of {count} on {stage:?}");
-                    let own = layout.seats[layout.position_of(stand.beside.unwrap())];
+                    let StandOwner::Client(Some(beside)) = stand.owner else {
+                        panic!("{case} is no client");
+                    };
+                    let own = layout.seats[layout.position_of(beside)];
                     assert!(!is_across(stand, own, &layout.rivers), "{case}");
                     for &seat in &layout.seats {
                         assert!(stand.distance(seat) >= layout.sizes.radius(1.0), "{case}");

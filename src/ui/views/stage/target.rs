@@ -8,6 +8,8 @@ use flotilla_text::i18n::{labelled, say};
 use super::flights::DETAILED_FLIGHTS_MAX;
 use super::frame::Frame;
 use super::layout::box_distance;
+use super::links::link_notes;
+use super::proxy::ProxyTexts;
 use super::signs::LegendSign;
 use super::texts::SceneTexts;
 use crate::ui::widgets::point::Point;
@@ -148,6 +150,13 @@ impl Frame<'_> {
     }
 
     fn on_link(&self, point: Point, reach: f64) -> Option<HitTarget> {
+        let mut badges = self.link_badges().into_iter();
+        if let Some(badge) =
+            badges.find(|badge| box_distance(point, badge.area.0, badge.area.1) == 0.0)
+        {
+            return Some(HitTarget::Link(badge.ends.0, badge.ends.1));
+        }
+
         let ids = self.scene.servers.iter().map(|server| server.node.id);
         let pairs = ids
             .clone()
@@ -156,15 +165,10 @@ impl Frame<'_> {
             .filter(|(one, other)| one < other)
             .map(|(one, other)| {
                 let link = self.link(LegEnd::Node(one), LegEnd::Node(other));
-                // A link bends little, so a few steps along its tangent find its nearest point.
-                let length = link.at(0.0).distance(link.at(1.0)).max(1.0);
-                let t = (0..5).fold(0.5, |t: f64, _| {
-                    let at = link.at(t);
-                    let direction = link.direction(t);
-                    let ahead = (point.x - at.x) * direction.x + (point.y - at.y) * direction.y;
-                    (t + ahead / length).clamp(0.0, 1.0)
-                });
-                (link.at(t).distance(point), HitTarget::Link(one, other))
+                (
+                    link.nearest(point).distance(point),
+                    HitTarget::Link(one, other),
+                )
             });
         nearest(links, reach)
     }
@@ -175,6 +179,7 @@ impl Frame<'_> {
         let server = |id: NodeId| self.scene.server(id);
         let name = |place| match place {
             LegEnd::Node(id) => server(id).map(|server| &*server.name),
+            LegEnd::Proxy if self.scene.proxy().is_some() => Some(ProxyTexts::new(lang).proxy()),
             LegEnd::Client | LegEnd::Proxy => Some(texts.client()),
         };
 
@@ -216,7 +221,15 @@ impl Frame<'_> {
                 }
             },
             HitTarget::Link(..) if self.attention.link_ends.is_some() => return None,
-            &HitTarget::Link(one, other) => texts.link(one, other),
+            &HitTarget::Link(one, other) => {
+                let name = texts.link(one, other);
+                let mut links = self.scene.links.iter();
+                let link = links.find(|link| link.ends == (one, other));
+                match link.map(|link| link_notes(link, lang)) {
+                    Some(notes) if !notes.is_empty() => labelled(&name, &notes.join(" · "), lang),
+                    _ => name,
+                }
+            }
             HitTarget::Sign(sign) => sign.get(lang).to_owned(),
         })
     }

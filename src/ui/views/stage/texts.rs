@@ -4,10 +4,11 @@ use flotilla_app::session::view::{
     Counted, NewestOperation, RoleView, Scene, SceneClient, SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
+use flotilla_simulator::sim::Outcome;
 use flotilla_simulator::sim::kv::{Operation, Response};
-use flotilla_simulator::sim::{Outcome, Sender};
 use flotilla_text::i18n::{Lang, catalogue, labelled, list, paragraph};
 
+use super::links::LinkTexts;
 use crate::ui::texts::cluster::StageText;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::hooks::is_touch_screen;
@@ -74,12 +75,11 @@ catalogue! {
         is_you: "that is you";
         named_client(name: &str): "client {name}";
         clients(count: usize): "{count} client" | "{count} clients" for count;
-        all_clients: "clients";
-        other_clients: "other clients";
-        /// Under "clients", while a river parts the servers. Keep it short.
-        reach_all: "reach every server";
-        proxy: "proxy";
-        /// After "proxy". Keep it short.
+        /// The clients that send operations all the time. At most 11 letters.
+        load: "load" as "noun";
+        /// Under "load". At most 17 letters.
+        sends: "keeps asking";
+        /// Under "client" or "load", while a river parts the servers. Keep it short.
         reaches_all: "reaches every server";
         /// A button on a server. Keep it short.
         time_out: "Time out";
@@ -186,6 +186,10 @@ impl SceneTexts {
             None => None,
         };
 
+        let blocked = scene.blocked_from(node.id);
+        let blocked = (!blocked.is_empty())
+            .then(|| LinkTexts::new(self.lang()).cannot_send(&list(blocked.iter(), self.lang())));
+
         let suspect = server.is_suspect.then(|| self.suspect().to_owned());
         let rest = |fires: Time| ((fires.0 as f64 - scene.now) / 1e3).ceil() as u64;
         let timer = server.timer.map(|(_, fires)| self.timer(rest(fires)));
@@ -205,7 +209,11 @@ impl SceneTexts {
             .into_iter()
             .flatten();
         paragraph(
-            state.chain(counts).chain(stranded).chain(group),
+            state
+                .chain(counts)
+                .chain(stranded)
+                .chain(group)
+                .chain(blocked),
             self.lang(),
         )
     }
@@ -243,52 +251,35 @@ impl SceneTexts {
     }
 }
 
-/// Returns the ways to fill the two lines of the client's pill, the fullest first. There is at least one.
-pub(super) fn client_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> Vec<[String; 2]> {
+/// The name and the state of the stand that has all clients without a place in the network.
+pub(super) fn script_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> [String; 2] {
     let texts = SceneTexts::new(lang);
-    let wordings = operation_lines(client, scene, lang);
-    if client.placed.is_none() {
-        return wordings;
-    }
+    let newest = client
+        .newest
+        .as_ref()
+        .filter(|newest| newest.sender.place().is_none());
+    let name = match newest.and_then(|newest| newest.sender.name()) {
+        _ if scene.is_under_load => texts.load().to_owned(),
+        Some(name) => texts.named_client(&name),
+        None => texts.client().to_owned(),
+    };
 
-    // Where client A is the proxy, the seat must not have that name too.
-    if client.placed.iter().flatten().any(|placed| placed.is_proxy) {
-        let across_river = [texts.other_clients(), texts.reach_all()].map(str::to_owned);
-        let is_cut = scene.groups.len() > 1;
-        return if is_cut { vec![across_river] } else { wordings };
-    }
-
-    // Beside clients in the network, the seat must say how it differs from them.
-    let proxy = [texts.proxy().to_owned(), texts.reaches_all().to_owned()];
-    match client.newest.as_ref().map(|newest| &newest.sender) {
-        Some(Sender::Lesson { .. }) => {
-            return vec![[texts.client().to_owned(), texts.reaches_all().to_owned()]];
-        }
-        Some(Sender::Beside(..)) => return vec![proxy],
-        None if client.clients == 0 => return vec![proxy],
-        Some(Sender::Direct(..)) => return wordings,
-        Some(Sender::Proxy(_)) | None => {}
-    }
-
-    let across_river = (scene.groups.len() > 1).then(|| proxy.join(" · "));
-    let mut named = Vec::new();
-    for name in across_river.iter().chain([&proxy[0]]) {
-        for [title, state] in &wordings {
-            named.push([format!("{name} · {title}"), state.clone()]);
-        }
-    }
-    named
+    let state = match newest {
+        // The list of requests tells of the user's own.
+        Some(newest) if !newest.sender.is_by_hand() => texts.operation(newest),
+        _ if scene.groups.len() > 1 => texts.reaches_all().to_owned(),
+        _ if scene.is_under_load => texts.sends().to_owned(),
+        _ => texts.ready().to_owned(),
+    };
+    [name, state]
 }
 
-fn operation_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> Vec<[String; 2]> {
+/// Returns the ways to fill the two lines of the shared seat, the fullest first. There is at least one.
+pub(super) fn client_lines(client: &SceneClient, lang: Lang) -> Vec<[String; 2]> {
     let texts = SceneTexts::new(lang);
-    if scene.has_chips() || scene.is_free && client.clients == 0 {
-        let state = match client.pending {
-            _ if scene.groups.len() > 1 => texts.reach_all().to_owned(),
-            0 => texts.ready().to_owned(),
-            open => texts.waiting(open),
-        };
-        return vec![[texts.all_clients().to_owned(), state]];
+    // The lab's clients have stands of their own, and the seat must say how it differs from them.
+    if client.placed.is_some() && client.ends_with_request() {
+        return vec![[texts.client().to_owned(), texts.reaches_all().to_owned()]];
     }
 
     let Some(newest) = &client.newest else {

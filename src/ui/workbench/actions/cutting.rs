@@ -83,7 +83,8 @@ fn cutting_link(context: &RunContext, ends: &[NodeId]) -> Html {
         _ => texts.choose_direction().to_owned(),
     };
 
-    let is_cut = |from, to| context.view.cuts.contains(&(from, to));
+    let menus = context.menus();
+    let is_cut = |from, to| menus.is_cut(from, to);
     let on_cut = |links: Links| {
         let cut = context.on_act.reform(move |()| {
             focus_cut_button();

@@ -185,7 +185,7 @@ impl ActionsProps {
 
     /// `true` if *Cut* is under *More*. In a compact row, *Heal* takes its place.
     fn folds_cut(&self) -> bool {
-        self.is_phone_experiment || self.is_compact && !self.menus.cuts.is_empty()
+        self.is_phone_experiment || self.is_compact && self.menus.has_broken_links()
     }
 
     fn on_cut<E: 'static>(&self) -> Callback<E> {
@@ -327,7 +327,7 @@ impl ActionsProps {
         html! {
             <>
                 if self.may.allows("partition") { { self.cut_button() } }
-                if self.may.allows("heal") && !self.menus.cuts.is_empty() { { self.ending_button(StageText::Heal, Verb::Heal(None)) } }
+                if self.may.allows("heal") && self.menus.has_broken_links() { { self.ending_button(StageText::Heal, Verb::Heal(None)) } }
             </>
         }
     }
@@ -342,7 +342,7 @@ impl ActionsProps {
     }
 
     fn crash_or_heal(&self) -> Html {
-        if self.menus.cuts.is_empty() {
+        if !self.menus.has_broken_links() {
             self.crash_button()
         } else {
             self.ending_button(StageText::Heal, Verb::Heal(None))

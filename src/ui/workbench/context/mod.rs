@@ -297,6 +297,7 @@ impl RunContext {
         Menus {
             nodes: Rc::clone(&self.view.nodes),
             cuts: Rc::clone(&self.view.cuts),
+            intermittent: Rc::clone(&self.view.intermittent),
             session: self.session.clone(),
             on_act: self.on_act.clone(),
             on_conditions: self.arrangement.on_conditions.clone(),

@@ -162,7 +162,8 @@ fn network(context: &RunContext) -> Html {
     let view = &context.view;
     html! {
         <Network selected={context.selected.and_then(Selection::message)} on_select={&context.on_select}
-            nodes={view.nodes.clone()} cuts={view.cuts.clone()} own={view.own.clone()} network={context.run.network}
+            nodes={view.nodes.clone()} cuts={view.cuts.clone()} intermittent={view.intermittent.clone()} own={view.own.clone()}
+            network={context.run.network}
             playing={context.run.playing} session={context.session.clone()} at={(context.still.0, view.events)} />
     }
 }

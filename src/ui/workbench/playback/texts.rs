@@ -118,7 +118,7 @@ fn undo_and_redo(act: &Verb) -> Option<[Text; 2]> {
         _ if act.operation().is_some() => [text!("Undo the write"), text!("Redo the write")],
         Verb::Crash(_) | Verb::Unplug(_) => [text!("Undo the crash"), text!("Redo the crash")],
         Verb::Restart(_) => [text!("Undo the restart"), text!("Redo the restart")],
-        Verb::Partition(_) | Verb::Cut(_) | Verb::Isolate(_) => {
+        Verb::Partition(_) | Verb::Cut(_) | Verb::Isolate(_) | Verb::Intermittent { .. } => {
             [text!("Undo the cut"), text!("Redo the cut")]
         }
         Verb::Heal(_) => [text!("Undo the healing"), text!("Redo the healing")],
@@ -199,7 +199,7 @@ impl TransportTexts {
                 let also = self.also_without(&mark_names(dropped, self.lang()));
                 paragraph([self.new_run_of_equals(), &also], self.lang())
             }
-            Remark::ClientIsProxy => SettingsTexts::new(self.lang())
+            Remark::WorkOfProxy => SettingsTexts::new(self.lang())
                 .about(StartingPoint::Three)
                 .to_owned(),
             Remark::Impossible(obstacle) => obstacle.say(self.lang()),

@@ -145,8 +145,15 @@ pub(crate) fn marks_in_effect(context: &RunContext) -> Html {
     let conditions = context
         .session
         .timeline(|timeline| InEffect::all(timeline.run().world()));
+    // The stage names the conditions of a link on that link, except in a lesson. A phone often has no room there.
+    let is_on_stage = |condition: &InEffect| {
+        matches!(condition, InEffect::Link(..))
+            && !context.session.is_card()
+            && !context.has_phone_frame()
+    };
     let conditions = conditions
         .into_iter()
+        .filter(|condition| !is_on_stage(condition))
         .map(|condition| (condition, context.session.allows(&condition.ending())));
     // Under a lesson's question, the mark could give the answer away.
     let waiting_leader = context

@@ -70,7 +70,7 @@ catalogue! {
 catalogue! {
     pub(crate) fn SettingsTexts::about(StartingPoint) {
         Defaults: "Starts five servers with the usual settings and Raft's own rules.";
-        Three: "Client A does a proxy's work: it retries by itself, and reads from followers.";
+        Three: "The proxy finds the leader, retries by itself, and reads from followers.";
         FigureTwo: "Starts the basic Raft of the paper: without no-op entries, without skipping a term after a rejection, and with reads through the log.";
     }
 }

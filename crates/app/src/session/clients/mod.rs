@@ -7,7 +7,7 @@ use flotilla_explain::Run;
 use flotilla_explain::facts::{Holdup, blocked_hint, is_searching};
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{NodeSelector, Verb};
-use flotilla_simulator::sim::{ReadFrom, RequestState, World};
+use flotilla_simulator::sim::{RequestState, World};
 
 use crate::session::view::{CLIENTS_MAX, ClientView};
 
@@ -142,17 +142,9 @@ fn views(world: &World, chosen: Option<NodeId>) -> Vec<ClientView> {
         blocked_hint: blocked_hint(world, beside),
         is_chosen: chosen == Some(beside),
         loses_reply: world.loses_next_reply(beside),
-        is_proxy: is_proxy(beside, world),
+        has_proxy: world.has_proxy(beside),
     });
     views.collect()
-}
-
-/// A cut gives the other side a client with the same settings, but only client A bears the name.
-fn is_proxy(beside: NodeId, world: &World) -> bool {
-    let first = world.lab_clients().next();
-    first.is_none_or(|client| client.beside == beside)
-        && world.has_auto_retry()
-        && world.proxy().reads == ReadFrom::Followers
 }
 
 fn asked_server(beside: NodeId, world: &World) -> Option<NodeId> {

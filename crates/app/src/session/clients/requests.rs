@@ -42,6 +42,8 @@ fn request_view(run: &Run, number: u64, has_places: bool) -> Option<RequestView>
         state,
         held_at: Holdup::of(number, world).and_then(Holdup::server),
         connecting,
+        is_at_first_attempt: record.tries <= 1
+            && trail.is_none_or(|trail| trail.findings.is_empty()),
         is_travelling: world.is_travelling(number),
         is_searching: is_searching(number, world),
         missing: MissingResult::of(record, world),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use flotilla_explain::state::waiting;
 use flotilla_explain::{Explained, Run};
-use flotilla_raft::{Configuration, NodeId, NodeSet};
+use flotilla_raft::{Configuration, NodeId, NodeSet, Span};
 use flotilla_simulator::sim::{NetworkChange, Outcome, Server, World};
 
 use crate::session::view::{DiskView, NodeView, OperationView, RequestFlaw, RoleView};
@@ -59,6 +59,10 @@ pub(crate) fn links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
 
 pub(crate) fn cuts(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
     links(world).filter(|&(from, to)| !world.carries(from, to))
+}
+
+pub(crate) fn intermittent(world: &World) -> impl Iterator<Item = (NodeId, NodeId, Span)> {
+    links(world).filter_map(|(from, to)| Some((from, to, world.intermittence(from, to)?.period)))
 }
 
 pub(crate) fn own_conditions(

@@ -663,7 +663,7 @@ impl SessionState {
         } else if !dropped.is_empty() {
             self.shown.playback.say(Remark::NewRunWithout(dropped));
         } else if point == Some(StartingPoint::Three) {
-            self.shown.playback.say(Remark::ClientIsProxy);
+            self.shown.playback.say(Remark::WorkOfProxy);
         }
     }
 

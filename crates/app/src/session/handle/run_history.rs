@@ -272,9 +272,11 @@ impl KeptRun {
 /// never replaces a kept one.
 pub(crate) fn is_bare(branches: &[Scenario]) -> bool {
     // Remembered runs began with an older proxy, or with leaders that append every retry.
-    let mut retrying = Config::fresh();
+    let mut in_turn = Config::fresh();
+    in_turn.proxy.leader_last = false;
+    let mut retrying = in_turn.clone();
     retrying.raft.append_once = false;
-    let first_configs = [Config::fresh(), retrying, Config::default()];
+    let first_configs = [Config::fresh(), in_turn, retrying, Config::default()];
 
     branches.iter().all(|branch| {
         branch.is_live() && branch.steps.is_empty() && first_configs.contains(&branch.config)

@@ -41,7 +41,7 @@ pub(super) fn of_moment(playback: &Playback, deciding: &mut Deciding) -> Narrati
 
     match DistanceNews::of(&headline, playback.run()) {
         Some(news) => reworded(headline, Translated::new(move |lang| news.say(lang))),
-        None if playback.has_lab_clients() => headline.with_new_client(playback.run().world()),
+        None if playback.has_lab_clients() => headline.with_clients(playback.run().world()),
         None => headline,
     }
 }

@@ -22,6 +22,7 @@ catalogue! {
         /// `write` is a key and its value, such as "x=1", here and below.
         Confirm(write: String): "Followers confirm their copies of {write}.";
         TellsSaved(server: NodeId, write: String): "{server} tells the client that {write} is saved.";
+        ProxyTellsSaved(server: NodeId, write: String): "{server} tells the proxy that {write} is saved, and the proxy tells the client.";
         CarriesCommit(write: String): "The next heartbeat carries the commit of {write}.";
         Replies(server: NodeId): "{server} sends its reply to the client.";
         AsksLeader(server: NodeId, leader: NodeId): "{server} may be behind, so it asks the leader, {leader}.";
@@ -140,12 +141,21 @@ impl RequestGoal {
                 && short_form(operation) == entry.command
         };
 
+        let trail = world.trail(leg.operation);
+        let has_proxy =
+            leg.to == LegEnd::Proxy || trail.is_some_and(|trail| world.has_proxy(trail.beside));
+
         let (beat, counter) = match self {
             Self::FollowersLearn(_) => return None,
             Self::Commit(entry, _) if is_saved(entry) => {
+                let words = if has_proxy {
+                    BeatWords::ProxyTellsSaved(server, entry.command.clone())
+                } else {
+                    BeatWords::TellsSaved(server, entry.command.clone())
+                };
                 let beat = RequestBeat {
                     entry: Some((entry.clone(), EntryFate::Committed)),
-                    ..RequestBeat::of(BeatWords::TellsSaved(server, entry.command.clone()))
+                    ..RequestBeat::of(words)
                 };
                 (beat, counters::of_commit(world))
             }

@@ -115,11 +115,11 @@ impl Playback {
         self.is_free() && self.origin.figure.is_none() && !self.presenting.is_shown()
     }
 
-    /// `true` in the place *Lab*, unless random faults keep it busy, or it shows homework.
+    /// `true` in the place *Lab*, unless random faults or an intermittent link keep it busy, or it shows homework.
     pub(crate) fn tells_results(&self) -> bool {
         self.controls.tells_results
             && self.is_unguided()
-            && !self.run().world().in_chaos()
+            && !self.run().world().has_changing_faults()
             && !self.run().script().has_homework()
     }
 

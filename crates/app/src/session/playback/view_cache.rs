@@ -10,7 +10,7 @@ use flotilla_simulator::sim::{Happening, Server, World};
 
 use crate::session::clients::order::in_list_order;
 use crate::session::clients::requests;
-use crate::session::cluster::{cuts, nodes, operations, own_conditions};
+use crate::session::cluster::{cuts, intermittent, nodes, operations, own_conditions};
 use crate::session::counters::ToldCounter;
 use crate::session::logs::featured::FeaturedCache;
 use crate::session::logs::rows;
@@ -78,6 +78,7 @@ impl ViewCache {
         replace(&mut view.groups, world.groups().iter().copied());
         replace(&mut view.components, world.sides().into_iter());
         replace(&mut view.cuts, cuts(world));
+        replace(&mut view.intermittent, intermittent(world));
         replace(&mut view.own, own_conditions(world));
         replace(
             &mut view.requests,

@@ -2,13 +2,14 @@
 
 use flotilla_raft::{Configuration, NodeId, NodeSet, Term};
 use flotilla_simulator::scenario::lesson::SketchedServer;
-use flotilla_simulator::sim::ClockRate;
+use flotilla_simulator::sim::{ClockRate, NetworkChange};
 
 use crate::session::decision::Deciding;
 use crate::session::lesson_card::marks_conflicts;
 use crate::session::playback::Playback;
 use crate::session::view::{
-    Chip, Counted, DiskView, Label, LogView, NodeView, RoleView, Scene, SceneServer, View,
+    Chip, Counted, DiskView, Label, LogView, NodeView, RoleView, Scene, SceneLink, SceneServer,
+    View,
 };
 
 /// An open question counts no copies, and marks no leader that reaches no majority. *Let me decide* also hides the
@@ -31,7 +32,11 @@ impl Scene {
     /// Lessons arrange their runs with slow links and fast clocks. Their texts name those that matter. The clock of a
     /// lease always matters.
     pub(crate) fn remove_rigging(&mut self) {
-        self.latencies.clear();
+        for way in self.links.iter_mut().flat_map(|link| &mut link.ways) {
+            way.conditions = NetworkChange::default();
+        }
+        self.links.retain(SceneLink::is_unusual);
+
         for server in &mut self.servers {
             if server.lease.is_none() {
                 server.node.clock = ClockRate::TRUE;
@@ -57,7 +62,7 @@ impl Scene {
         self.last_index = lengths.max().unwrap_or_default();
         self.members = Configuration::new(all);
         self.groups = vec![all];
-        self.cuts.clear();
+        self.links.clear();
         self.flights.clear();
         self.lost.clear();
     }

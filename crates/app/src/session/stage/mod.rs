@@ -3,6 +3,7 @@
 pub(crate) mod card_scene;
 mod figure_scene;
 pub(crate) mod known_scene;
+mod proxy;
 mod resting_flights;
 pub(crate) mod suspects;
 
@@ -12,12 +13,12 @@ use flotilla_decision::DecisionInput;
 use flotilla_explain::facts::marks;
 use flotilla_explain::state::waiting;
 use flotilla_explain::{Explained, Run};
-use flotilla_raft::{LogIndex, NodeId, Span, Time};
+use flotilla_raft::{LogIndex, Span, Time};
 use flotilla_simulator::check::Suspects;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::sim::kv::ClientId;
-use flotilla_simulator::sim::{Action, LegEnd, Outcome, Server, SpanRange, World};
+use flotilla_simulator::sim::{Action, LegEnd, Outcome, Server, World};
 use resting_flights::place_resting_flights;
 use suspects::suspects;
 
@@ -33,7 +34,7 @@ use crate::session::open_run::OpenRun;
 use crate::session::playback::Playback;
 use crate::session::view::{
     CHIPS_MAX, Chip, ClientView, Counted, FlightView, NewestOperation, NodeView, RequestFlaw,
-    RequestSender, RoleView, Scene, SceneClient, SceneLease, SceneServer, Spotlight,
+    RequestSender, RoleView, Scene, SceneClient, SceneLease, SceneLink, SceneServer, Spotlight,
 };
 
 /// The client names the reason for waiting after this time. A usual write is done before.
@@ -79,6 +80,18 @@ pub(crate) fn scene(open: &OpenRun, told: ToldCounter, before: Option<&Scene>) -
     scene.names_heartbeats = open.teller.names_heartbeats(playback);
     scene.decider = open.deciding.marked();
     scene.is_free = playback.is_free();
+    if scene.is_free
+        && let Some(client) = &mut scene.client
+    {
+        client.proxy = proxy::of(playback.run(), client.placed.as_deref(), true);
+        // They have their places before a script's first operation.
+        client.has_placeless |= playback
+            .run()
+            .script()
+            .steps
+            .iter()
+            .any(|step| matches!(step.verb, Verb::Load(_) | Verb::Operation { .. }));
+    }
     scene.is_untouched = playback.is_untouched();
     scene.seats_client = playback.has_lab_clients();
     scene.offers_crash = playback.is_free();
@@ -262,11 +275,6 @@ impl Scene {
         });
 
         let groups = world.sides();
-        let cuts_within_groups = cluster::cuts(world).filter(|&(from, to)| {
-            groups
-                .iter()
-                .any(|group| group.contains(from) && group.contains(to))
-        });
 
         Self {
             now,
@@ -289,8 +297,7 @@ impl Scene {
             decider: None,
             last_index,
             members: world.configuration(),
-            cuts: cuts_within_groups.collect(),
-            latencies: link_latencies(world),
+            links: SceneLink::unusual(&groups, world),
             flights: flights::all(world),
             lost: Vec::new(),
             client: Some(client(run, placed)),
@@ -315,21 +322,6 @@ fn last_shown_index(world: &World, suspects: Suspects) -> u64 {
         Some(index) => highest.min(index.0 + 2),
         None => highest,
     }
-}
-
-/// The links that have a latency of their own, each pair of servers once.
-fn link_latencies(world: &World) -> Vec<(NodeId, NodeId, SpanRange)> {
-    let latency_of = |from, to| world.own_conditions(from, to)?.latency;
-
-    let mut latencies = Vec::new();
-    for (from, to) in cluster::links(world) {
-        if let Some(latency) = latency_of(from, to)
-            && (from < to || latency_of(to, from).is_none())
-        {
-            latencies.push((from, to, latency));
-        }
-    }
-    latencies
 }
 
 fn without_log(node: NodeView, server: &Server, run: &Run) -> SceneServer {
@@ -393,7 +385,7 @@ fn client(run: &Run, placed: Option<Vec<ClientView>>) -> SceneClient {
         .map_while(|id| world.client(ClientId(id)))
         .filter(|client| client.has_asked());
     let requests = requests::all(run, placed.is_some());
-    let has_seat = placed.is_none()
+    let has_placeless = placed.is_none()
         || world.has_scripted_sender()
         || requests
             .iter()
@@ -404,8 +396,9 @@ fn client(run: &Run, placed: Option<Vec<ClientView>>) -> SceneClient {
         pending: world.tally().pending,
         requests,
         newest: newest_operation(run),
+        proxy: proxy::of(run, placed.as_deref(), false),
         placed,
-        has_seat,
+        has_placeless,
     }
 }
 

@@ -22,8 +22,8 @@ pub struct ClientView {
     /// The form sends from this client.
     pub is_chosen: bool,
     pub loses_reply: bool,
-    /// `true` for client A if it does a proxy's work: it retries by itself, and reads from followers.
-    pub is_proxy: bool,
+    /// `true` if the proxy searches for it. The belief is then the proxy's.
+    pub has_proxy: bool,
 }
 
 impl ClientView {
@@ -67,6 +67,8 @@ pub struct RequestView {
     pub held_at: Option<NodeId>,
     /// Its client tries to connect to this server over a cut link.
     pub connecting: Option<NodeId>,
+    /// `true` until its first attempt has failed. Only that one comes from the client, if it has a proxy.
+    pub is_at_first_attempt: bool,
     /// It has not reached its server yet, or a refusal is on its way back.
     pub is_travelling: bool,
     /// Its client tries one server after the other. The single attempts are then not worth a status.

@@ -16,9 +16,11 @@ mod flight;
 mod follow_up;
 mod incident_names;
 mod knowledge;
+mod links;
 mod log_table;
 mod metrics;
 mod opening;
+mod proxy;
 mod run;
 mod scene;
 mod sentence_entries;
@@ -61,9 +63,11 @@ use flotilla_timeline::inspect::{self, EventTime, Inspection, MessageFate, Miles
 pub use follow_up::{FollowUp, NextQuestion, Remedy};
 pub use incident_names::{IncidentName, IncidentRow};
 pub use knowledge::{Acquaintance, Knowledge, KnowledgeTexts, KnownFact};
+pub use links::{DrawnLinks, LinkChoice, LinkWay, Passage, SceneLink};
 pub use log_table::{ColumnKind, FeaturedEntries, RowTerms, SLIVERS_MAX, TableColumn, total_width};
 pub use metrics::{LeaderPeriod, MetricsView};
 pub use opening::Opening;
+pub use proxy::{ProxyActivity, SceneProxy};
 pub use run::{RunId, RunView};
 pub use scene::{
     CHIPS_MAX, Chip, Label, NewestOperation, Scene, SceneClient, SceneLease, SceneServer,
@@ -100,6 +104,8 @@ pub struct View {
     pub nodes: Rc<[NodeView]>,
     /// Directed links that are cut.
     pub cuts: Rc<[(NodeId, NodeId)]>,
+    /// The intermittent links with their periods. They are among the `cuts` only while they are down.
+    pub intermittent: Rc<[(NodeId, NodeId, Span)]>,
     /// Directed links with conditions of their own.
     pub own: Rc<[(NodeId, NodeId, NetworkChange)]>,
     /// Empty without a partition.

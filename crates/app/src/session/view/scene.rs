@@ -8,13 +8,13 @@ use flotilla_decision::DecisionMark;
 use flotilla_explain::wording::InWords;
 use flotilla_raft::{AppendResult, Configuration, LogIndex, NodeId, NodeSet, Span, Term, Time};
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
-use flotilla_simulator::sim::{LegEnd, Server, SpanRange, Unwritten};
+use flotilla_simulator::sim::{LegEnd, Server, Unwritten};
 use flotilla_text::i18n::{Lang, Placeholder, list_with_and};
 pub use label::Label;
 
 use super::{
-    Acquaintance, ClientView, Counted, Counter, FlightContent, FlightView, LostFlight, NodeView,
-    RequestView, RoleView,
+    Acquaintance, ClientView, Counted, Counter, DrawnLinks, FlightContent, FlightView, LostFlight,
+    NodeView, RequestView, RoleView, SceneLink, SceneProxy,
 };
 use crate::by_address::ByAddress;
 
@@ -57,10 +57,8 @@ pub struct Scene {
     pub members: Configuration,
     /// The groups that no message can leave; one group if the network is connected.
     pub groups: Vec<NodeSet>,
-    /// Directed links that are cut within a group.
-    pub cuts: Vec<(NodeId, NodeId)>,
-    /// Links with a latency of their own, each pair once.
-    pub latencies: Vec<(NodeId, NodeId, SpanRange)>,
+    /// The links within a group that are blocked, are intermittent, or have conditions of their own.
+    pub links: Vec<SceneLink>,
     pub flights: Vec<FlightView>,
     pub lost: Vec<LostFlight>,
     /// The message that has caused the headline's event. It rests beside its receiver while time stands there.
@@ -95,21 +93,27 @@ impl Spotlight {
 }
 
 impl Scene {
-    /// `true` if the chips beside the stage tell of the newest operation, so that the clients' sign need not.
-    pub fn has_chips(&self) -> bool {
-        self.is_free
-            && self
-                .client
-                .as_ref()
-                .is_some_and(SceneClient::ends_with_request)
-    }
-
     pub fn placed_clients(&self) -> &[ClientView] {
         let placed = self
             .client
             .as_ref()
             .and_then(|client| client.placed.as_deref());
         placed.unwrap_or_default()
+    }
+
+    pub fn proxy(&self) -> Option<&SceneProxy> {
+        self.client.as_ref()?.proxy.as_ref()
+    }
+
+    pub fn drawn_links(&self) -> DrawnLinks {
+        DrawnLinks::of(&self.links, &self.groups)
+    }
+
+    /// The servers of its group that a server's messages do not reach.
+    pub fn blocked_from(&self, server: NodeId) -> NodeSet {
+        let directions = self.links.iter().flat_map(SceneLink::directions);
+        let blocked = directions.filter(|&(from, _, way)| from == server && way.is_blocked);
+        blocked.map(|(_, to, _)| to).collect()
     }
 
     pub fn server(&self, id: NodeId) -> Option<&SceneServer> {
@@ -362,7 +366,7 @@ pub struct SceneSnapshot {
     pub pairs: Rc<[String]>,
 }
 
-/// The clients. All but the lab's own share one seat.
+/// The clients and their proxy. All clients but the lab's own are drawn as one.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SceneClient {
     /// Number of clients that have asked for something.
@@ -375,8 +379,9 @@ pub struct SceneClient {
     pub requests: Vec<RequestView>,
     /// The clients that stand in the network. `None` where all clients reach every server.
     pub placed: Option<Vec<ClientView>>,
-    /// `false` if every operation so far came from a place in the network, so that the shared seat stays empty.
-    pub has_seat: bool,
+    /// `true` if the run has clients without a place in the network: those of a load, a script or a lesson.
+    pub has_placeless: bool,
+    pub proxy: Option<SceneProxy>,
 }
 
 impl SceneClient {

@@ -136,7 +136,7 @@ pub enum Remark {
     /// It also lacks the previous run's settings for single clients or servers.
     NewRunOfEquals(Vec<InEffect>),
     /// A new run has begun in which the clients retry by themselves, and read from followers.
-    ClientIsProxy,
+    WorkOfProxy,
     /// A key has asked for an action that is impossible now.
     Impossible(Obstacle),
     /// A step of the saved run was impossible. This and the next have all failures so far.

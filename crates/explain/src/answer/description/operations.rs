@@ -12,7 +12,7 @@ use crate::facts::{
 use crate::observed::dry_run::reaches;
 use crate::observed::{Removal, RemovedBy};
 use crate::state::{NotTaken, OperationState, OperationWhy, TrueOutcome, UnknownReason};
-use crate::wording::{Capital, InWords, Reason, TheClient};
+use crate::wording::{Capital, InWords, Reason, Searcher, TheClient};
 
 impl Describe for OperationWhy {
     fn describe(&self, to: &mut Description<'_>) {
@@ -38,6 +38,9 @@ impl Describe for OperationWhy {
 
 fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
     let TheClient(letter) = to.client;
+    let searcher = to
+        .simulated()
+        .and_then(|world| Searcher::of(operation.number, world));
     let has_lost_leg = to.simulated().is_some_and(|world| {
         let record = world.operation(operation.number);
         world.lost_leg_of(operation.number).is_some()
@@ -59,8 +62,8 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
         OperationState::NotTaken { .. } if letter.is_some() => to.say(Reason::Waits),
         // The answer goes on to explain the loss.
         _ if has_lost_leg => to.say(Reason::Waits),
-        OperationState::WaitsForLeader if let Some(client) = letter => {
-            to.say(Reason::Searches(client))
+        OperationState::WaitsForLeader if let Some(searcher) = searcher => {
+            to.say(Reason::Searches(Capital(searcher)))
         }
         OperationState::Unknown(unknown)
             if operation.reads

@@ -50,6 +50,7 @@ const SETTINGS: &[&str] = &[
     "proxy.retries = <0|1|3>",
     "proxy.follow_hints = true",
     "proxy.detect_down = true",
+    "proxy.leader_last = true",
 ];
 
 const CLIENT_TIMES: &[&str] = &[
@@ -94,6 +95,7 @@ const FURTHER_VERBS: &[&str] = &[
     "<crash|unplug> = 'all'",
     "partition = [['S1', 'S2'], ['S3', 'S4', 'S5']]",
     "cut = { <from = '$V', to|to = '$V', from> = '<follower|followers|all>' }",
+    "intermittent = { between = ['$V', '<followers|all>'], period = '<90ms|800ms>' }",
     "<drop|deliver|duplicate|hold> = { <from|to> = '$V' }",
     "delay = { <from|to> = '$V', by = '<20ms|1s>' }",
     "network = { <latency = '1ms..60ms'|duplicate = 0.2|reorder = true|reorder = false> }",

@@ -38,11 +38,13 @@ use visit::Visit;
 
 use crate::random_verbs::USUAL_VERBS;
 
-/// Only the free lab says these, which `visits/rest.rs`, `visits/results.rs` and `visits/beats.rs` of the page check.
-const ONLY_IN_FREE_LAB: [&str; 6] = [
+/// Only the free lab says these, which `visits/rest.rs`, `visits/results.rs`, `visits/beats.rs` and
+/// `visits/proxy.rs` of the page check.
+const ONLY_IN_FREE_LAB: [&str; 7] = [
     "Situation::Unsettled",
     "Damage::StoredLate",
     "Line::NewClient",
+    "Line::ProxyTries",
     "Line::Beat",
     "Line::BeatOfStored",
     "Line::BeatOfCommitted",
@@ -76,6 +78,9 @@ fn every_kind_of_sentence_occurs_and_is_true() {
     }
     for lab in (0..seeds / 6).map(runs::lab) {
         runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::FREE_LAB_VERBS);
+    }
+    for lab in (0..seeds / 12).map(runs::lab_with_proxy) {
+        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::PROXY_VERBS);
     }
 
     let kinds = [

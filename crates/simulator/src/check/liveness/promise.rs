@@ -19,6 +19,9 @@ pub(super) fn working_side(world: &World) -> Result<NodeSet, LivenessExemption> 
     if world.in_chaos() {
         return Err(LivenessExemption::Chaos);
     }
+    if let Some((from, to)) = world.intermittent_link() {
+        return Err(LivenessExemption::Intermittent(from, to));
+    }
     if world.under_load() {
         return Err(LivenessExemption::Load);
     }

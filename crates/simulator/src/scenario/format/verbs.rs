@@ -14,7 +14,7 @@ use super::write::expect::expectation as expected;
 use super::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, config, expect, node_settings};
 use crate::scenario::script::{InFlight, Links, NodeSelector, NodeWord, Selector, Verb};
 use crate::sim::kv::{ClientId, Operation};
-use crate::sim::{Activity, ENDLESS, LoadConfig, NetworkChange};
+use crate::sim::{Activity, ENDLESS, LoadConfig, NetworkChange, PERIOD_MIN};
 
 /// A function that reads the value of a verb. It gets the time of the step, because a load must end later.
 pub(super) type Read = fn(&mut FileReader<'_>, TomlValue<'_>, Time) -> Option<Verb>;
@@ -137,6 +137,8 @@ verbs! {
     PlaceClient "client_beside" includes []: |r, v, _| r.one(v).map(Verb::PlaceClient), Verb::PlaceClient(beside) => one(*beside);
     Timer "timer" includes []: |r, v, _| timer(r, v),
         Verb::Timer { node, lasts } => inline([("node", one(*node)), ("lasts", duration(*lasts))]);
+    Intermittent "intermittent" includes [Cut, Heal]: |r, v, _| intermittent(r, v),
+        Verb::Intermittent { links, period } => intermittent_text(links, *period);
 }
 
 /// The key of a `request` that names the place of its client.
@@ -164,8 +166,8 @@ impl VerbKey {
         !matches!(self, Self::LoseReply | Self::PlaceClient | Self::Timer)
     }
 
-    /// `true` if a task allows the verb only by naming it. These verbs change how timers and clients work, which would
-    /// make many tasks trivial.
+    /// `true` if a task allows the verb only by naming it. These verbs change how timers and clients work, or go on
+    /// acting by themselves, which would make many tasks trivial.
     pub(crate) const fn must_be_named(self) -> bool {
         matches!(
             self,
@@ -175,6 +177,7 @@ impl VerbKey {
                 | Self::Unplug
                 | Self::ManualTimeouts
                 | Self::Hold
+                | Self::Intermittent
         )
     }
 }
@@ -440,6 +443,28 @@ fn check_ends(
         return reader.refuse(at, message);
     }
     Some(())
+}
+
+fn intermittent(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
+    let keys = [LINK_KEYS.as_slice(), &["period"]].concat();
+    let table = reader.table(value, "in `intermittent`", &keys)?;
+    let links = links_of(reader, &table);
+    let written = reader.required(&table, "period", "\"800ms\"")?;
+    let period = reader.span(written)?;
+    if period < PERIOD_MIN {
+        let message = format!("`period` is {period}; make it {PERIOD_MIN} or longer");
+        return reader.refuse(written, message);
+    }
+    Some(Verb::Intermittent {
+        links: links?,
+        period,
+    })
+}
+
+fn intermittent_text(links: &Links, period: Span) -> String {
+    let mut keys = link_keys(links);
+    keys.put("period", duration(period));
+    keys.inline()
 }
 
 fn heal(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Option<Links>> {

@@ -10,6 +10,8 @@ pub enum Initiator {
     /// An action outside the script.
     Program,
     RandomFault,
+    /// A link that goes down or comes up by itself.
+    IntermittentLink,
     /// The settings with which the run began.
     Start,
     Servers,

@@ -9,22 +9,12 @@ use flotilla_raft::{NodeId, Refusal, Span, Time};
 
 use super::finding::ClientFinding;
 use super::letter::ClientLetter;
-use super::search::{ClientContext, SearchWait, ServerSearch};
-use crate::sim::{OperationAnswer, RequestState};
+use super::search::{ClientContext, SearchWait, ServerSearch, Sought};
+use crate::sim::forwarding::Forwarding;
+use crate::sim::{Attempts, Leg, LegLoad, OperationAnswer, RequestState};
 
 /// The client waits this long for a connection over a cut link.
 pub const CONNECT_TIMEOUT: Span = Span::from_millis(100);
-
-/// The kind of server that a request needs. The client has one search for each.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Sought {
-    Leader,
-    Follower,
-}
-
-impl Sought {
-    pub(super) const ALL: [Self; 2] = [Self::Leader, Self::Follower];
-}
 
 /// Each has the number of its request.
 #[derive(Clone, Copy, Debug)]
@@ -57,6 +47,7 @@ struct ClientRequest {
     is_renewed: bool,
     /// A crash has ended the last attempt whose outcome is unknown.
     has_lost_connection: bool,
+    setback: Option<ClientFinding>,
 }
 
 impl ClientRequest {
@@ -86,6 +77,7 @@ pub struct LabClient {
     /// The reason why it takes some server for the leader, or none. `None` until it has found out anything.
     pub belief: Option<ClientFinding>,
     searches: [ServerSearch; 2],
+    forwarding: Forwarding,
     open: BTreeMap<u64, ClientRequest>,
     /// The number of automatic retries since the last saved write.
     auto_retries: u32,
@@ -97,12 +89,13 @@ pub struct LabClient {
 }
 
 impl LabClient {
-    pub(super) const fn new(beside: NodeId, letter: ClientLetter) -> Self {
+    pub(super) fn new(beside: NodeId, letter: ClientLetter) -> Self {
         Self {
             beside,
             letter,
             belief: None,
-            searches: [ServerSearch::new(beside), ServerSearch::new(beside)],
+            searches: Sought::ALL.map(|sought| ServerSearch::new(beside, sought)),
+            forwarding: Forwarding::default(),
             open: BTreeMap::new(),
             auto_retries: 0,
             departures: 0,
@@ -128,6 +121,21 @@ impl LabClient {
             .get(&number)
             .filter(|request| request.is_unsent())?;
         self.search(request.sought).wait
+    }
+
+    pub(in crate::sim) fn attempts(&self, number: u64) -> Option<Attempts> {
+        let request = self.open.get(&number)?;
+        let search = self.search(request.sought);
+        let present = match (request.state, search.wait) {
+            (RequestState::Sent(_), _) => Some(request.asked),
+            (RequestState::Unknown, _) | (_, None | Some((SearchWait::Pausing, _))) => None,
+            (_, Some((SearchWait::Connecting(server), _))) => Some(server),
+            (_, Some((SearchWait::Gathering, _))) => Some(search.server),
+        };
+        Some(Attempts {
+            present,
+            setback: request.setback,
+        })
     }
 
     /// The number of pauses in the search to which an open request belongs.
@@ -164,9 +172,17 @@ impl LabClient {
             .leader()
             .is_none_or(|leader| leader == finding.server());
         if is_about_leader || finding.leader().is_some() {
-            self.belief = Some(finding);
+            self.believe(finding);
+        }
+        if let Some(request) = self.open.get_mut(&number) {
+            request.setback = Some(finding);
         }
         self.effects.push(ClientEffect::Finds(number, finding));
+    }
+
+    const fn believe(&mut self, finding: ClientFinding) {
+        self.belief = Some(finding);
+        self.searches[Sought::Follower as usize].last_resort = finding.leader();
     }
 
     fn enqueue(&mut self, number: u64, at: Time) {
@@ -203,6 +219,9 @@ impl LabClient {
         let now = context.now;
         let follows = !is_read && self.server_ahead_of(number, context).is_some();
         if !follows && joins.is_none() && self.search(sought).wait.is_none() {
+            if is_read && sought == Sought::Leader {
+                self.leave_forwarder(context);
+            }
             self.choose_first_server(number, sought, context);
         }
 
@@ -218,6 +237,7 @@ impl LabClient {
             may_be_refused: false,
             is_renewed: false,
             has_lost_connection: false,
+            setback: None,
         };
         self.open.insert(number, request);
 
@@ -226,8 +246,20 @@ impl LabClient {
         search.add(number, joins.unwrap_or(now));
     }
 
+    /// The server that would get the next write.
+    fn presumed_leader(&self) -> NodeId {
+        self.leader().unwrap_or(self.search(Sought::Leader).server)
+    }
+
+    fn leave_forwarder(&mut self, context: &ClientContext) {
+        let by = self.presumed_leader();
+        if let Some(leader) = self.forwarding.take_hint(by, context.timeout, context.now) {
+            self.believe(ClientFinding::Hint { by, leader });
+        }
+    }
+
     fn choose_first_server(&mut self, number: u64, sought: Sought, context: &ClientContext) {
-        let leader = self.leader().unwrap_or(self.search(Sought::Leader).server);
+        let leader = self.presumed_leader();
         let search = &mut self.searches[sought as usize];
         if sought == Sought::Leader {
             search.server = leader;
@@ -377,16 +409,20 @@ impl LabClient {
     }
 
     /// Takes a result for any attempt of an open request, or a refusal of its last attempt.
-    pub(super) fn hear(
-        &mut self,
-        number: u64,
-        by: NodeId,
-        answer: &OperationAnswer,
-        context: &ClientContext,
-    ) {
+    pub(super) fn hear(&mut self, reply: &Leg, context: &ClientContext) {
+        let (Some(by), LegLoad::Answer { answer, .. }) = (reply.server(), &reply.load) else {
+            return;
+        };
+
+        let number = reply.operation;
         let request = self.open[&number];
         match *answer {
-            OperationAnswer::Response(_) => self.served(number, by, context.now),
+            OperationAnswer::Response(_) => {
+                if request.sought == Sought::Leader {
+                    self.forwarding.note(by, reply.hint, context.now);
+                }
+                self.served(number, by, context.now);
+            }
             OperationAnswer::Refused(Refusal::NotLeader { leader }) => {
                 self.refused(number, by, context, |search| search.follow(leader, context));
             }

@@ -2,8 +2,8 @@
 
 use flotilla_raft::NodeId;
 
-use super::client::{ClientEffect, Sought};
-use super::search::{ClientContext, first_pause};
+use super::client::ClientEffect;
+use super::search::{ClientContext, Sought, first_pause};
 use super::{ClientEvent, ClientFinding, RequestTrail};
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::queue::Trigger;
@@ -115,10 +115,7 @@ impl World {
         }
 
         let context = self.client_context();
-        self.lab_clients
-            .at(beside)
-            .client
-            .hear(number, by, answer, &context);
+        self.lab_clients.at(beside).client.hear(leg, &context);
         self.carry_out_client_effects(beside);
         self.set_client_alarm(beside);
     }
@@ -259,6 +256,7 @@ impl World {
             timeout: proxy.timeout,
             read_limit: proxy.timeout * (u64::from(proxy.retries) + 1),
             auto_retry: self.requests.auto_retry,
+            leader_last: proxy.leader_last,
         }
     }
 }

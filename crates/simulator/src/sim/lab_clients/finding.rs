@@ -1,6 +1,8 @@
 //! The things that a client can find out about the servers.
 
-use flotilla_raft::NodeId;
+use flotilla_raft::{NodeId, Refusal};
+
+use crate::sim::OperationAnswer;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ClientFinding {
@@ -25,6 +27,25 @@ pub enum ClientFinding {
 }
 
 impl ClientFinding {
+    /// `None` for an answer that gives no reason to ask another server.
+    pub(in crate::sim) const fn of_refusal(by: NodeId, answer: &OperationAnswer) -> Option<Self> {
+        match *answer {
+            OperationAnswer::Refused(
+                Refusal::NotLeader {
+                    leader: Some(leader),
+                }
+                | Refusal::HandsOver { to: leader },
+            ) => Some(Self::Hint { by, leader }),
+            OperationAnswer::Refused(Refusal::NotLeader { leader: None }) => Some(Self::NoHint(by)),
+            OperationAnswer::Refused(Refusal::Deposed) => Some(Self::SteppedDown(by)),
+            OperationAnswer::ConnectionRefused => Some(Self::Down(by)),
+            OperationAnswer::ConnectionReset => Some(Self::Crashed(by)),
+            OperationAnswer::Response(_)
+            | OperationAnswer::SessionExpired(_)
+            | OperationAnswer::Unknown => None,
+        }
+    }
+
     /// The server that the client had asked.
     pub const fn server(self) -> NodeId {
         match self {

@@ -19,7 +19,9 @@ use search::SHORT_PAUSES;
 pub use search::{SearchWait, longest_pause};
 
 use super::kv::ClientId;
-use super::{EventId, Happening, Leg, LegLoad, LossCause, RequestState, Server, Stream, World};
+use super::{
+    EventId, Happening, Leg, LegLoad, LossCause, ReadFrom, RequestState, Server, Stream, World,
+};
 
 /// Something that happens to a client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -148,6 +150,27 @@ impl World {
 
     pub fn client_beside(&self, server: NodeId) -> Option<&LabClient> {
         Some(&self.lab_clients.get(server)?.client)
+    }
+
+    /// `true` if the client beside this server reaches the cluster through the proxy, which then does the searching. That is the
+    /// first client, if it retries by itself and reads from followers.
+    ///
+    /// A load uses the proxy too, but passes every cut. Beside a load, the client therefore has no proxy while a link is cut.
+    pub fn has_proxy(&self, beside: NodeId) -> bool {
+        let first = self.lab_clients().next();
+        let reaches_all = || {
+            self.servers
+                .ids()
+                .all(|server| self.connects(beside, server))
+        };
+        first.is_none_or(|client| client.beside == beside)
+            && self.gives_client_a_proxy()
+            && (!self.has_scripted_sender() || reaches_all() && self.intermittent_link().is_none())
+    }
+
+    /// The settings that [`Self::has_proxy`] needs.
+    pub fn gives_client_a_proxy(&self) -> bool {
+        self.has_auto_retry() && self.proxy.config.reads == ReadFrom::Followers
     }
 
     /// The letter that the client beside this server has, or would get now.

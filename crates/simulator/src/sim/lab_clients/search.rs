@@ -31,6 +31,8 @@ pub(super) struct ClientContext {
     /// A read ends without a result after this time.
     pub(super) read_limit: Span,
     pub(super) auto_retry: bool,
+    /// A search for a follower gives each of them a turn before it asks the leader.
+    pub(super) leader_last: bool,
 }
 
 impl ClientContext {
@@ -39,6 +41,17 @@ impl ClientContext {
         let doublings = earlier.saturating_sub(SHORT_PAUSES - 1).min(DOUBLINGS_MAX);
         self.first_pause * (1 << doublings)
     }
+}
+
+/// The kind of server that a request needs. The client has one search for each.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Sought {
+    Leader,
+    Follower,
+}
+
+impl Sought {
+    pub(super) const ALL: [Self; 2] = [Self::Leader, Self::Follower];
 }
 
 /// The reason why requests have not left their client.
@@ -53,10 +66,15 @@ pub enum SearchWait {
 
 #[derive(Clone, Debug)]
 pub(super) struct ServerSearch {
+    sought: Sought,
     /// The server that gets the next requests.
     pub(super) server: NodeId,
     /// The last server whose turn it was. Hints do not move it, so they keep the client from no server.
     turn: NodeId,
+    /// In a search for a follower, the server that the client takes for the leader.
+    pub(super) last_resort: Option<NodeId>,
+    /// The servers that the search has left since it began, or since it last left its last resort.
+    left: NodeSet,
     /// The numbers of the requests that wait to leave.
     pub(super) unsent: BTreeSet<u64>,
     /// With its end. `None` while no request waits to leave.
@@ -70,10 +88,13 @@ pub(super) struct ServerSearch {
 }
 
 impl ServerSearch {
-    pub(super) const fn new(first: NodeId) -> Self {
+    pub(super) const fn new(first: NodeId, sought: Sought) -> Self {
         Self {
+            sought,
             server: first,
             turn: first,
+            last_resort: None,
+            left: NodeSet::EMPTY,
             unsent: BTreeSet::new(),
             wait: None,
             tried: NodeSet::EMPTY,
@@ -99,6 +120,7 @@ impl ServerSearch {
     pub(super) fn begin_at(&mut self, server: NodeId, now: Time) {
         self.server = server;
         self.tried = NodeSet::EMPTY;
+        self.left = NodeSet::EMPTY;
         self.pauses = 0;
         self.wait = self.wait.map(|_| (SearchWait::Gathering, now));
     }
@@ -126,7 +148,12 @@ impl ServerSearch {
             self.pause(context);
             return ClientFinding::UselessHint { by, leader };
         }
-        self.server = leader;
+        if self.spares_leader(context) {
+            self.last_resort = Some(leader);
+            self.take_turn(context);
+        } else {
+            self.server = leader;
+        }
         ClientFinding::Hint { by, leader }
     }
 
@@ -169,19 +196,40 @@ impl ServerSearch {
         self.pauses += 1;
     }
 
+    fn spares_leader(&self, context: &ClientContext) -> bool {
+        self.sought == Sought::Follower && context.leader_last
+    }
+
     /// Returns `false` if no other server is worth asking.
     fn take_turn(&mut self, context: &ClientContext) -> bool {
+        // The leader comes after the followers, but before any of them gets a second turn.
+        let last_resort = self.last_resort.filter(|_| self.spares_leader(context));
+        let has_had_turn = |server| last_resort.is_some() && self.left.contains(server);
         let next = context
             .servers
             .iter()
             .filter(|&server| server != self.server && self.is_promising(server, context.now))
-            .min_by_key(|&server| (server <= self.turn, server));
+            .min_by_key(|&server| {
+                let is_last_resort = Some(server) == last_resort;
+                (
+                    has_had_turn(server),
+                    is_last_resort,
+                    server <= self.turn,
+                    server,
+                )
+            });
+        let Some(next) = next else {
+            return false;
+        };
 
-        if let Some(next) = next {
-            self.server = next;
-            self.turn = next;
+        if Some(self.server) == last_resort {
+            self.left = NodeSet::EMPTY;
+        } else {
+            self.left.insert(self.server);
         }
-        next.is_some()
+        self.server = next;
+        self.turn = next;
+        true
     }
 
     fn is_promising(&self, server: NodeId, now: Time) -> bool {

@@ -31,6 +31,8 @@ partition = [["S1"], ["S2"]]
 [[step]]
 cut = { between = ["S1", "S2"] }
 [[step]]
+intermittent = { from = "S2", to = "S1", period = "300ms" }
+[[step]]
 heal = true
 [[step]]
 drop = { kind = "AppendEntries", from = "S1", optional = true }

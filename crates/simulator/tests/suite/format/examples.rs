@@ -75,6 +75,7 @@ fn accepts_every_table_key() {
         retries = 0
         latency = "1ms"
         follow_hints = true
+        leader_last = true
         detect_down  = true
         "#,
     );
@@ -117,6 +118,7 @@ fn accepts_every_table_key() {
             retries: 0,
             latency: SpanRange::from_millis(1, 1),
             follow_hints: true,
+            leader_last: true,
             detect_down: true,
         },
         start: Vec::new(),

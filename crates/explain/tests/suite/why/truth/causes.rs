@@ -22,6 +22,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     Resumed(server) => [now!(at, Happening::Resumed(id) if id == server)],
     Wiped(server) => [now!(at, Happening::Wiped(id) if id == server)],
     Cut(from, to) => [!at.world.carries(from, to)],
+    WentDown(from, to) => [at.world.intermittence(from, to).is_some_and(|state| state.is_down), !at.world.carries(from, to)],
     Isolated(server) => [at.world.happenings().contains(&Happening::Isolated(server))],
     Partitioned(group, others) => [now!(at, Happening::Partitioned(_))
         && group.0.iter().all(|one| others.0.iter().all(|other| [one, other].iter().any(|&id| at.world.server(id).is_none()) || is_apart(at.world, one, other)))],
@@ -123,6 +124,7 @@ pub fn cause(cause: &Cause, at: &Truth<'_>) -> Finding {
             at.worlds[occasion.event as usize - 1].0.in_chaos()
                 && step_of(at, occasion.event).is_none()
         }
+        Initiator::IntermittentLink => then.world.has_turned_links(),
         Initiator::Start => occasion.event == 0,
         Initiator::Servers => occasion.event < at.world.events(),
         Initiator::Program => false,

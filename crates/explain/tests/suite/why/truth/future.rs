@@ -29,12 +29,12 @@ pub struct Replies {
 }
 
 impl Continuation {
-    /// `None` if a step or a random fault may still come. A forecast holds only if nothing changes.
+    /// `None` if a step, a random fault or the turn of a link may still come. A forecast holds only if nothing changes.
     pub fn of(now: &Run) -> Option<Self> {
         let world = now.world();
         if now.steps_taken() < now.scenario().steps.len()
             || now.is_within_step()
-            || world.in_chaos()
+            || world.has_changing_faults()
             || world.coverage().is_some()
         {
             return None;

@@ -1,5 +1,6 @@
 //! The facts about the lab's clients, from the legs that have travelled.
 
+use flotilla_explain::wording::Searcher;
 use flotilla_raft::{NodeId, Refusal};
 use flotilla_simulator::sim::{ClientLetter, Leg, LegEnd, LegLoad, OperationAnswer};
 
@@ -9,6 +10,17 @@ pub fn is_of(at: &Truth<'_>, client: ClientLetter, request: u64) -> bool {
     at.world
         .lab_client_of(request)
         .is_some_and(|sender| sender.letter == client)
+}
+
+pub fn is_searcher(at: &Truth<'_>, searcher: Searcher, request: u64) -> bool {
+    let beside = at.world.trail(request).unwrap().beside;
+    is_of(at, searcher.client, request) && searcher.is_proxy == at.world.has_proxy(beside)
+}
+
+pub fn proxy_tries(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
+    let beside = at.world.trail(request).unwrap().beside;
+    let attempts = at.world.attempts(request);
+    at.world.has_proxy(beside) && attempts.is_some_and(|attempts| attempts.present == Some(server))
 }
 
 /// `true` if such a reply from the server has reached the request's client.

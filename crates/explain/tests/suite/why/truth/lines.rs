@@ -192,6 +192,9 @@ claims_of!(Line, LINES, fn line(at) {
     Partitioned(groups) => [groups.split(" | ").all(|group| is_apart(at, ids(group)))],
     Cut(links) => [carry(at, &links, false)],
     Mended(links) => [carry(at, &links, true)],
+    Intermittent(links, phase) => [carry(at, &links, false), has_phase(at, phase)],
+    GoesDown(links) => [carry(at, &links, false), at.world.has_turned_links()],
+    ComesUp(links, phase) => [carry(at, &links, true), has_phase(at, phase)],
     Healed => [is_whole(at)],
     Chaos => [at.world.in_chaos()],
     ChaosEnds => [!at.world.in_chaos(), is_whole(at), at.running() == at.all()],
@@ -543,21 +546,28 @@ claims_of!(Line, LINES, fn line(at) {
         left <= whole,
         at.server(server).election_timer().is_some_and(|timer| timer.fires.0.abs_diff((at.world.now() + left).0) <= 500),
     ],
-    FindsDown(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::found_down(at, server, request)],
-    CannotConnect(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::was_cut_off(at, server, request)],
-    LeavesSilent(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::has_asked(at, server, request)],
-    GetsHint(client, server, leader, request) => [lab_clients::is_of(at, client, request), lab_clients::was_pointed(at, server, leader, request)],
-    GetsNoHint(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::knew_no_leader(at, server, request)],
-    GetsUselessHint(client, server, leader, request) => [lab_clients::is_of(at, client, request), lab_clients::was_pointed(at, server, leader, request)],
-    SearchesInVain(client, request) => [lab_clients::is_of(at, client, request), lab_clients::reaches_no_leader(at, request)],
+    FindsDown(searcher, server, request) => [lab_clients::is_searcher(at, searcher.0, request), lab_clients::found_down(at, server, request)],
+    CannotConnect(searcher, server, request) => [lab_clients::is_searcher(at, searcher.0, request), lab_clients::was_cut_off(at, server, request)],
+    LeavesSilent(searcher, server, request) => [lab_clients::is_searcher(at, searcher.0, request), lab_clients::has_asked(at, server, request)],
+    GetsHint(searcher, server, leader, request) => [lab_clients::is_searcher(at, searcher, request), lab_clients::was_pointed(at, server, leader, request)],
+    GetsNoHint(searcher, server, request) => [lab_clients::is_searcher(at, searcher, request), lab_clients::knew_no_leader(at, server, request)],
+    GetsUselessHint(searcher, server, leader, request) => [lab_clients::is_searcher(at, searcher, request), lab_clients::was_pointed(at, server, leader, request)],
+    SearchesInVain(searcher, request) => [lab_clients::is_searcher(at, searcher.0, request), lab_clients::reaches_no_leader(at, request)],
+    ProxyTries(server, request) => [lab_clients::proxy_tries(at, server, request)],
+    ProxyFindsDown(server, next, request) => [lab_clients::found_down(at, server, request), lab_clients::proxy_tries(at, next, request)],
+    ProxyCannotConnect(server, next, request) => [lab_clients::was_cut_off(at, server, request), lab_clients::proxy_tries(at, next, request)],
+    ProxyTriesAgain(server, request) => [
+        lab_clients::proxy_tries(at, server, request),
+        at.world.lab_client_of(request).is_some_and(|client| client.pauses(request) > 0),
+    ],
     WillLoseReply(letter) => [at.world.lab_clients().any(|client| client.letter == letter && at.world.loses_next_reply(client.beside))],
     ResultLost(client, what, request) => [
         lab_clients::is_of(at, client, request),
         lab_clients::has_lost(at, request, |leg| leg.has_result()),
         at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Pending),
     ],
-    CutLoses(client, server, request) => [
-        lab_clients::is_of(at, client, request),
+    CutLoses(searcher, server, request) => [
+        lab_clients::is_searcher(at, searcher, request),
         lab_clients::was_cut_off(at, server, request),
         lab_clients::has_lost(at, request, |leg| leg.server() == Some(server)),
     ],
@@ -585,4 +595,18 @@ fn just_committed(at: &Truth<'_>, request: u64) -> Option<(LogIndex, Term)> {
         .filter(|&(index, term)| at.is_committed(index, term))
         .max()?;
     (at.commit(index)?.at == at.world.now()).then_some((index, term))
+}
+
+/// `true` if the links that the last event has changed have twice this period.
+fn has_phase(at: &Truth<'_>, phase: flotilla_raft::Span) -> bool {
+    at.world
+        .happenings()
+        .iter()
+        .all(|happening| match *happening {
+            Happening::Intermittent(from, to, _) => at
+                .world
+                .intermittence(from, to)
+                .is_some_and(|state| state.period == phase * 2),
+            _ => true,
+        })
 }

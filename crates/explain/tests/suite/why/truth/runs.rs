@@ -39,8 +39,26 @@ pub const FREE_LAB_VERBS: &[&str] = &[
     "retry = $R",
 ];
 
+/// The same with a proxy, and with links that come and go.
+pub const PROXY_VERBS: &[&str] = &[
+    "request = { put = 'x', value = '#', beside = 'S1' }",
+    "request = { put = 'x', value = '#', beside = 'S1' }",
+    "request = { get = 'x', beside = 'S1' }",
+    "unplug = '$V'",
+    "restart = 'all'",
+    "intermittent = { between = ['$V', 'all'], period = '800ms' }",
+    "intermittent = { from = 'leader', to = 'follower', period = '200ms' }",
+    "heal = true",
+];
+
 /// S1 leads three servers from the start, and these steps follow. Random visits do not lead to such states.
 const RARE_STATES: &[&str] = &[
+    "{ at = '1s', intermittent = { between = ['S1', 'all'], period = '800ms' } }, { at = '1900ms', put = { key = 'x', value = '1' } }]",
+    "{ auto_retry = true }, { at = '1s', request = { put = 'x', value = '1', beside = 'S1' } }, { at = '1100ms', crash = 'S1' },
+     { request = { put = 'x', value = '2', beside = 'S1' } }, { timeout = 'S3', at = '1200ms' }]
+     proxy = { reads = 'followers', leader_last = true }",
+    "{ auto_retry = true }, { at = '1s', cut = { between = ['S1', 'S2'] } }, { request = { get = 'x', beside = 'S1' } }]
+     proxy = { reads = 'followers', leader_last = true }",
     "{ at = '1s', node = { id = ['S2', 'S3'], disk_hangs = true } }, { request = { put = 'x', value = '1' } }]",
     "{ at = '1s', isolate = 'S1' }, { put = { key = 'x', value = '1', node = 'S1' } }, { at = '2s', heal = true }]",
     "{ at = '1s', cut = { from = ['S2', 'S3'], to = 'S1' } }, { put = { key = 'x', value = '1', node = 'S1' } }]
@@ -230,6 +248,18 @@ pub fn lab(seed: u64) -> Scenario {
     }
 
     open_lab(config, seed)
+}
+
+/// A lab whose first client has a proxy.
+pub fn lab_with_proxy(seed: u64) -> Scenario {
+    let mut lab = lab(seed);
+    lab.config.proxy.leader_last = true;
+    lab.steps = scenario(
+        "title = 'T'\nstep = [{ auto_retry = true }, { proxy = { reads = 'followers' } }]",
+    )
+    .steps
+    .clone();
+    lab
 }
 
 /// A lab whose five servers start with short logs of term 1.

@@ -43,9 +43,16 @@ pub fn check(said: &str, operation: u64, at: &Truth<'_>, verdicts: &mut Verdicts
     if words.contains(&"proxy") {
         demand(
             PROXY,
-            at.past().any(|world| has_leg_at_proxy(world, operation)),
+            at.past().any(|world| {
+                has_leg_at_proxy(world, operation) || is_behind_proxy(world, operation)
+            }),
         );
     }
+}
+
+fn is_behind_proxy(world: &World, operation: u64) -> bool {
+    let trail = world.trail(operation);
+    trail.is_some_and(|trail| world.has_proxy(trail.beside))
 }
 
 fn has_leg_at_proxy(world: &World, operation: u64) -> bool {

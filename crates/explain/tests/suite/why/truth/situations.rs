@@ -25,7 +25,7 @@ claims_of!(Situation, SITUATIONS, fn situation(at) {
         matches!(last_step(at, request), Some(OperationStep::Refused(_, Refusal::Deposed) | OperationStep::ConnectionReset(_))),
     ],
     NoResults(leader, count, _) => [leads(at, leader), count >= 2, count == writes_without_result(at)],
-    Unreached(leader, client, request) => [leads(at, leader), lab_clients::is_of(at, client, request), !at.world.connects(at.world.trail(request).unwrap().beside, leader)],
+    Unreached(leader, searcher, request) => [leads(at, leader), lab_clients::is_searcher(at, searcher, request), !at.world.connects(at.world.trail(request).unwrap().beside, leader)],
     Down(leader, servers) => [leads(at, leader), each(servers.0, |id| at.is_down(id))],
     Paused(leader, servers) => [leads(at, leader), each(servers.0, |id| at.server(id).is_paused())],
     CutOff(leader, servers) => [leads(at, leader), each(servers.0, |id| !at.world.delivers(leader, id) && !at.world.delivers(id, leader))],
