@@ -65,7 +65,7 @@ pub use lab_clients::{
 };
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::{Flight, HOLD};
-pub use proxy::{Attempts, DeclineReason, DeclinedHint};
+pub use proxy::{DeclineReason, DeclinedHint, SearchAttempts};
 pub use random::Stream;
 pub use recording::{
     Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, ObservedMessage,

@@ -47,7 +47,7 @@ struct OpenOperation {
 
 /// The state of the search for a server that takes an open operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Attempts {
+pub struct SearchAttempts {
     /// The server of the present attempt. `None` in a pause.
     pub present: Option<NodeId>,
     /// The outcome of the last attempt that has ended.
@@ -123,9 +123,9 @@ impl Proxy {
     }
 
     /// `None` unless the proxy has the operation.
-    pub(super) fn attempts(&self, number: u64) -> Option<Attempts> {
+    pub(super) fn attempts(&self, number: u64) -> Option<SearchAttempts> {
         let operation = self.operations.get(&number)?;
-        Some(Attempts {
+        Some(SearchAttempts {
             present: operation.last_asked.filter(|_| operation.awaits_answer),
             setback: operation.setback,
         })

@@ -8,7 +8,7 @@ use super::client::{OperationFailure, Outcome};
 use super::config::{ReadMode, SpanRange};
 use super::event::{Happening, OperationStep};
 use super::legs::{Leg, LegEnd, LegLoad, OperationAnswer};
-use super::proxy::{Attempts, ProxyDecision};
+use super::proxy::{ProxyDecision, SearchAttempts};
 use super::queue::Trigger;
 use super::world::World;
 use crate::sim::kv::{ClientId, Command, Operation, Response, SessionExpired};
@@ -205,7 +205,7 @@ impl World {
     }
 
     /// `None` unless the proxy or one of the lab's clients has the operation open.
-    pub fn attempts(&self, number: u64) -> Option<Attempts> {
+    pub fn attempts(&self, number: u64) -> Option<SearchAttempts> {
         match self.lab_client_of(number) {
             Some(client) => client.attempts(number),
             None => self.proxy.attempts(number),

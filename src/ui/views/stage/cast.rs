@@ -23,7 +23,7 @@ const ROW: f64 = 7.5;
 
 /// Everything about the clients on which the layout depends.
 #[derive(Clone, PartialEq)]
-pub(super) struct Cast {
+pub(super) struct ClientCast {
     pub look: ClientLook,
     /// The servers of the lab's clients, in the order of their letters.
     places: Vec<NodeId>,
@@ -41,7 +41,7 @@ enum ProxyUser {
     ScriptOnly,
 }
 
-impl Cast {
+impl ClientCast {
     pub fn of(scene: &Scene, groups: &[NodeSet], room: StageRoom) -> Self {
         let look = look(scene, room);
         let client = scene.client.as_ref().filter(|_| look != ClientLook::Hidden);
@@ -103,7 +103,7 @@ fn look(scene: &Scene, room: StageRoom) -> ClientLook {
 
 impl Layout {
     /// Gives everyone a stand. The proxy needs the way to the servers, so it chooses before its clients.
-    pub fn with_cast(mut self, cast: &Cast, column: f64) -> Self {
+    pub fn with_cast(mut self, cast: &ClientCast, column: f64) -> Self {
         let is_wide = column >= PROXY_COLUMN.1;
         let proxy_inset = if is_wide { PROXY_INSET } else { SEAT_INSET };
         let mut places = cast.places.iter().copied();
@@ -148,7 +148,7 @@ mod tests {
 
     /// The first client has a proxy, and stands beside S3.
     fn with_proxy(groups: &[NodeSet], has_script: bool, stage: (f64, f64)) -> Layout {
-        let cast = Cast {
+        let cast = ClientCast {
             look: ClientLook::Stands,
             places: vec![NodeId::from_index(2)],
             has_seat: true,

@@ -435,7 +435,7 @@ mod tests {
     fn on_stage(scene: &Scene, check: impl Fn(&Frame, &[FlightMark])) {
         let frame = Frame {
             scene,
-            layout: &Layout::of(scene, (660.0, 404.0).into(), &scene.groups, &[]),
+            layout: &Layout::of(scene, (760.0, 404.0).into(), &scene.groups, &[]),
             motions: &Default::default(),
             attention: &Default::default(),
             lang: Lang::English,

@@ -9,7 +9,7 @@ use flotilla_app::session::view::{Banks, Scene};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::sim::LegEnd;
 
-use super::cast::{Cast, STANDS_MAX};
+use super::cast::{ClientCast, STANDS_MAX};
 use super::river::{self, Mouth, Rivers};
 use super::sizes::{ClientLook, Sizes};
 use super::stands::{Stand, StandOwner};
@@ -109,7 +109,7 @@ impl Layout {
             ..room
         };
 
-        let cast = Cast::of(scene, groups, room);
+        let cast = ClientCast::of(scene, groups, room);
         let column = cast.column(room, scene.servers.len());
         let mut layout = Self::largest(scene.servers.len(), cast.look, column, above_foot);
         layout.size.1 += foot / layout.scale;

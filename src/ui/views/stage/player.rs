@@ -11,7 +11,7 @@ use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, labelled, list, paragraph, say};
 use web_sys::HtmlCanvasElement;
 
-use super::cast::Cast;
+use super::cast::ClientCast;
 use super::frame::{Attention, Frame};
 use super::label::LabelBox;
 use super::layout::{FEW_SERVERS, Layout, StageRoom};
@@ -189,7 +189,7 @@ impl StagePlayer {
             }
         }
 
-        let cast = |scene: &Scene| Cast::of(scene, &groups, setting.room);
+        let cast = |scene: &Scene| ClientCast::of(scene, &groups, setting.room);
         let layout = before
             .filter(|before| cast(&before.scene) == cast(&scene))
             .filter(|before| before.groups == groups && before.mouths == mouths)

@@ -3,7 +3,7 @@
 use flotilla_explain::Run;
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
-use flotilla_simulator::sim::{Attempts, LabClient, Leg, LegEnd, SearchWait, World};
+use flotilla_simulator::sim::{LabClient, Leg, LegEnd, SearchAttempts, SearchWait, World};
 
 use crate::session::view::{ClientView, ProxyActivity, SceneProxy};
 
@@ -43,7 +43,7 @@ pub(super) fn of(
     let activity = match request.zip(attempts) {
         Some((
             request,
-            Attempts {
+            SearchAttempts {
                 present: Some(server),
                 ..
             },
@@ -84,12 +84,12 @@ fn open_operation(world: &World) -> Option<u64> {
 }
 
 /// A result ends the search, even if it answers an earlier attempt.
-fn attempts_at(request: u64, world: &World) -> Option<Attempts> {
+fn attempts_at(request: u64, world: &World) -> Option<SearchAttempts> {
     let mut results = world
         .legs()
         .filter(|leg| leg.operation == request && leg.has_result());
     match results.find_map(Leg::server) {
-        Some(server) => Some(Attempts {
+        Some(server) => Some(SearchAttempts {
             present: Some(server),
             setback: None,
         }),

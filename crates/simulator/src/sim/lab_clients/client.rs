@@ -11,7 +11,7 @@ use super::finding::ClientFinding;
 use super::letter::ClientLetter;
 use super::search::{ClientContext, SearchWait, ServerSearch, Sought};
 use crate::sim::forwarding::Forwarding;
-use crate::sim::{Attempts, Leg, LegLoad, OperationAnswer, RequestState};
+use crate::sim::{Leg, LegLoad, OperationAnswer, RequestState, SearchAttempts};
 
 /// The client waits this long for a connection over a cut link.
 pub const CONNECT_TIMEOUT: Span = Span::from_millis(100);
@@ -123,7 +123,7 @@ impl LabClient {
         self.search(request.sought).wait
     }
 
-    pub(in crate::sim) fn attempts(&self, number: u64) -> Option<Attempts> {
+    pub(in crate::sim) fn attempts(&self, number: u64) -> Option<SearchAttempts> {
         let request = self.open.get(&number)?;
         let search = self.search(request.sought);
         let present = match (request.state, search.wait) {
@@ -132,7 +132,7 @@ impl LabClient {
             (_, Some((SearchWait::Connecting(server), _))) => Some(server),
             (_, Some((SearchWait::Gathering, _))) => Some(search.server),
         };
-        Some(Attempts {
+        Some(SearchAttempts {
             present,
             setback: request.setback,
         })
