@@ -185,14 +185,22 @@ mod tests {
     }
 
     #[test]
-    fn no_river_parts_the_proxy_from_its_client_or_its_server() {
+    fn after_a_cut_the_client_stands_behind_the_proxy_on_its_bank() {
         for alone in (0..3).map(|index| NodeSet::from(NodeId::from_index(index))) {
             let groups = [alone, NodeSet::first(3).difference(alone)];
             let layout = with_proxy(&groups, false, (790.0, 404.0));
 
+            let [proxy, client] = layout.stands[..] else {
+                panic!("{:?}", layout.stands);
+            };
+            for &seat in &layout.seats {
+                let line = Curve::straight(proxy.middle, seat);
+                assert!(!line.touches((client.middle, client.size)), "{alone:?}");
+            }
+
             let server = layout.seats[layout.position_of(NodeId::from_index(2))];
-            for end in [layout.stands[1].middle, server] {
-                let way = Curve::straight(layout.stands[0].middle, end);
+            for end in [client.middle, server] {
+                let way = Curve::straight(proxy.middle, end);
                 assert_eq!(layout.rivers.crossing(way), None, "{alone:?}");
             }
         }

@@ -24,6 +24,8 @@ const ATTEMPT_GAP: f64 = 3.0;
 const SHORT_LINE: f64 = 10.0;
 /// The cost of a client that stands at a right angle to its best direction from the proxy is about 1.4 times this, at text size 1.
 const ASIDE: f64 = 12.0;
+/// The cost of a client between the proxy and a server, at text size 1. It is more than that of any direction.
+const IN_THE_WAY: f64 = 3.0 * ASIDE;
 /// The cards of a phone are so much narrower and lower, at text size 1.
 const TIGHTER: f64 = 0.4;
 /// The cost of a stand counts in pixels from its best distance. These are the costs of a pixel that covers something, of a
@@ -197,8 +199,12 @@ impl Layout {
             let both = (stand.size.0 + proxy.size.0, stand.size.1 + proxy.size.1);
             let between = box_distance(stand.middle, proxy.middle, both);
             let aside = proxy.middle.direction(stand.middle).distance(wished);
-            let cost =
-                3.0 * (between - gap).abs() + ASIDE * text * aside + self.cost_anywhere(&stand);
+            let is_in_the_way = self.seats.iter().any(|&seat| {
+                Curve::straight(proxy.middle, seat).touches((stand.middle, stand.size))
+            });
+            let cost = 3.0 * (between - gap).abs()
+                + text * (ASIDE * aside + IN_THE_WAY * f64::from(is_in_the_way))
+                + self.cost_anywhere(&stand);
             stands.push((cost, stand));
         }
 
