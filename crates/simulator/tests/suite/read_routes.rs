@@ -21,7 +21,7 @@ const SENDERS: [&str; 2] = [
 ];
 
 #[test]
-fn reads_leave_a_follower_that_has_forwarded_them_for_one_timeout() {
+fn reads_find_the_leader_after_one_timeout() {
     for read in SENDERS {
         let reads = format!("{{ at = '1s', every = '333ms', times = 5, {read} }}");
         for mode in ["read-index", "lease", "local"] {

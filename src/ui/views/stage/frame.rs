@@ -199,7 +199,8 @@ impl Frame<'_> {
 
     pub fn way(&self, from: LegEnd, to: LegEnd) -> Curve {
         let layout = self.layout;
-        let (start, end) = (layout.position(from), layout.position(to));
+        let start = layout.position(from);
+        let end = layout.position(to);
         match (from, to) {
             (LegEnd::Client, LegEnd::Proxy) if start == end => layout.within_seat(start),
             (LegEnd::Proxy, LegEnd::Client) if start == end => {

@@ -265,7 +265,7 @@ pub(super) fn script_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> [
     };
 
     let state = match newest {
-        // The list of requests tells of the user's own.
+        // The list beside the stage already shows the user's requests.
         Some(newest) if !newest.sender.is_by_hand() => texts.operation(newest),
         _ if scene.groups.len() > 1 => texts.reaches_all().to_owned(),
         _ if scene.is_under_load => texts.sends().to_owned(),
