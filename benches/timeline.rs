@@ -49,6 +49,7 @@ fn cluster(snapshot_after: u64) -> Run {
         keys: 5,
         writes: Probability::from_percent(100),
         until: FOREVER,
+        region: None,
     };
     run.act(Action::Load(load))
         .expect("the load is a possible one");

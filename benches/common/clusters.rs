@@ -34,6 +34,7 @@ pub fn under(load: Load, nodes: usize, snapshot_after: u64) -> Run {
             keys: 5,
             writes: Probability::from_percent(100),
             until,
+            region: None,
         }));
     }
     if let Load::Chaos = load {

@@ -20,6 +20,8 @@ pub enum InEffect {
     Loss(Probability),
     Duplication(Probability),
     Latency(SpanRange),
+    /// The same in a cluster with regions.
+    LatencyInRegions(SpanRange),
     NoReordering,
     FollowerReads,
     AutoRetry,
@@ -102,6 +104,11 @@ impl InEffect {
     pub fn all(world: &World) -> Vec<Self> {
         let network = world.network();
         let usual = NetworkConfig::default();
+        let latency = if world.config().regions.is_empty() {
+            Self::Latency(network.latency)
+        } else {
+            Self::LatencyInRegions(network.latency)
+        };
         let of_cluster = [
             world
                 .load()
@@ -109,7 +116,7 @@ impl InEffect {
             world.in_chaos().then_some(Self::RandomFaults),
             (network.loss != usual.loss).then_some(Self::Loss(network.loss)),
             (network.duplicate != usual.duplicate).then_some(Self::Duplication(network.duplicate)),
-            (network.latency != usual.latency).then_some(Self::Latency(network.latency)),
+            (network.latency != usual.latency).then_some(latency),
             (!network.reorder).then_some(Self::NoReordering),
             (world.proxy().reads == ReadFrom::Followers).then_some(Self::FollowerReads),
             world.has_auto_retry().then_some(Self::AutoRetry),
@@ -189,7 +196,7 @@ impl InEffect {
                 duplicate: Some(usual.duplicate),
                 ..unchanged
             }),
-            Self::Latency(_) => Verb::Network(NetworkChange {
+            Self::Latency(_) | Self::LatencyInRegions(_) => Verb::Network(NetworkChange {
                 latency: Some(usual.latency),
                 ..unchanged
             }),

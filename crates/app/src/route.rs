@@ -125,11 +125,12 @@ pub struct RepairChoice {
     pub has_shortcut: bool,
 }
 
-const FIXED: [(Route, &str); 17] = [
+const FIXED: [(Route, &str); 18] = [
     (Route::Lab, ""),
     (Route::Lab, "lab"),
     (Route::Start(StartingPoint::Three), "lab/three"),
     (Route::Start(StartingPoint::FigureTwo), "lab/figure-2"),
+    (Route::Start(StartingPoint::Regions), "lab/regions"),
     (Route::Race, "lab/race"),
     (Route::Contents, "learn"),
     (Route::AllLessons, "lessons"),

@@ -2,6 +2,7 @@
 
 use flotilla_course::LessonSeries;
 use flotilla_raft::NodeId;
+use flotilla_simulator::sim::RegionName;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Place {
@@ -180,6 +181,8 @@ pub enum Sheet {
     Settings,
     /// Latency and loss of the link between two servers.
     Link(NodeId, NodeId),
+    /// The same for all links between two regions.
+    RegionLine(RegionName, RegionName),
     Pictures,
     /// Hands out the shown logs as a challenge.
     Reach,

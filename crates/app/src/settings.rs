@@ -3,10 +3,14 @@
 //! A step can change some of them during a run. The others need a new run, which takes the first kind over as prepared
 //! steps at time 0.
 
+use std::ops::Range;
+
 use flotilla_explain::Run;
-use flotilla_raft::{NodeSet, Time};
+use flotilla_raft::{NodeId, NodeSet, Span, Time};
 use flotilla_simulator::scenario::{Scenario, Step, Verb};
-use flotilla_simulator::sim::{Config, NetworkChange, NetworkConfig, ReadFrom};
+use flotilla_simulator::sim::{
+    Config, NetworkChange, NetworkConfig, ReadFrom, Region, RegionName, Regions, SpanRange,
+};
 use flotilla_timeline::share::PREPARED_LINE;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -158,10 +162,12 @@ pub enum StartingPoint {
     Three,
     /// The basic Raft of the paper.
     FigureTwo,
+    /// Five servers in three regions, with the timers of etcd.
+    Regions,
 }
 
 impl StartingPoint {
-    pub const ALL: [Self; 3] = [Self::Defaults, Self::Three, Self::FigureTwo];
+    pub const ALL: [Self; 4] = [Self::Defaults, Self::Three, Self::FigureTwo, Self::Regions];
 
     pub fn settings(self) -> ClusterSettings {
         let mut settings = ClusterSettings::new(Config::fresh(), 1);
@@ -173,6 +179,7 @@ impl StartingPoint {
                 settings.by_step.read_from = ReadFrom::Followers;
             }
             Self::FigureTwo => settings.config = Config::figure_2(),
+            Self::Regions => settings = three_regions(),
         }
         settings
     }
@@ -192,4 +199,31 @@ impl StartingPoint {
         let at_start = ClusterSettings::after(script, prepared_settings(script));
         Self::of(&at_start).filter(|&point| point != Self::Defaults)
     }
+}
+
+/// The latencies are examples, of about the size that these distances give.
+fn three_regions() -> ClusterSettings {
+    /// With this seed, S1 wins the first election. So the first write has its leader in the client's region.
+    const SEED: u64 = 43;
+
+    let exactly = |millis| SpanRange::from_millis(millis, millis);
+    let region = |name, servers: Range<usize>, latencies: &[u64]| Region {
+        name: RegionName::new(name).expect("the name is short"),
+        listed: servers.map(NodeId::from_index).collect(),
+        latencies: latencies.iter().copied().map(exactly).collect(),
+    };
+
+    let mut config = Config::fresh();
+    config.regions = Regions::new(vec![
+        region("Virginia", 0..2, &[]),
+        region("Oregon", 2..4, &[35]),
+        region("Ireland", 4..5, &[42, 65]),
+    ]);
+    config.network.latency = exactly(1);
+    config.proxy.latency = exactly(1);
+    config.raft.heartbeat = Span::from_millis(100);
+    config.raft.election_timeout = SpanRange::from_millis(1_000, 2_000);
+    config.raft.pre_vote = true;
+    config.raft.check_quorum = true;
+    ClusterSettings::new(config, SEED)
 }

@@ -7,12 +7,14 @@ use flotilla_simulator::scenario::{
     ByNode, Expectation, ExpectedLeader, ExpectedRole, Fact, NodeSelector, NodeWord, OpCounts,
     Selector,
 };
+use flotilla_simulator::sim::RegionName;
 use flotilla_text::i18n::{Lang, catalogue, labelled, list, list_with_and, say};
 
 catalogue! {
     /// The lines of a checklist, and their parts.
     GoalTexts {
         the_leader: "the leader";
+        all_in(region: RegionName): "all servers in {region}";
         a_follower: "a follower";
         followers: "the followers";
         all: "all servers";
@@ -145,6 +147,7 @@ fn several(nodes: &Selector, texts: GoalTexts) -> String {
         NodeWord::One(node) => one(node, texts),
         NodeWord::Followers => texts.followers().to_owned(),
         NodeWord::All => texts.all().to_owned(),
+        NodeWord::Region(name) => texts.all_in(name),
     });
     list(names, texts.lang())
 }

@@ -158,7 +158,12 @@ impl SlowSpot {
         });
         let shortest = latencies.min_by_key(|latency| latency.high());
         let latency = shortest.unwrap_or_else(|| world.network().latency);
-        let mean = (latency.low() + latency.high()).0 as f64 / 2.0;
+        // Slowing down for the messages inside a region would bring those between regions to a halt.
+        let latencies = [latency]
+            .into_iter()
+            .chain(world.config().regions.nearest());
+        let means = latencies.map(|latency| (latency.low() + latency.high()).0 as f64 / 2.0);
+        let mean = means.fold(0.0, f64::max);
 
         Some(Self {
             at: world.now(),

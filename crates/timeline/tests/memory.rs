@@ -34,6 +34,7 @@ fn busy() -> Run {
         keys: 5,
         writes: Probability::from_percent(80),
         until: FOREVER,
+        region: None,
     };
     run.act(Action::Load(load))
         .expect("the load is a possible one");

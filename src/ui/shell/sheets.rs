@@ -35,13 +35,25 @@ pub(super) fn sheet(bench: &Workbench, preferences: &Preferences) -> Html {
             <Dialog title={SettingsTexts::new(bench.lang).title()} class="form-dialog" {on_close}>{ bench.settings.panel() }</Dialog>
         },
         Sheet::Link(one, other) => {
-            let link = (one, other);
-            let mut changed_links = bench.view.own.iter();
-            let link_change = changed_links
-                .find(|(from, to, _)| (*from, *to) == link)
-                .map(|(_, _, change)| *change);
-            let network = bench.run.network.changed(link_change.unwrap_or_default());
-            link_dialog(network, link, &bench.on_act, on_close, bench.lang)
+            let network = bench
+                .session
+                .timeline(|timeline| timeline.run().world().link(one, other));
+            link_dialog(
+                network,
+                [one.into(), other.into()],
+                &bench.on_act,
+                on_close,
+                bench.lang,
+            )
+        }
+        Sheet::RegionLine(one, other) => {
+            let network = bench.session.timeline(|timeline| {
+                let world = timeline.run().world();
+                let first = |region| world.servers_in(region).iter().next();
+                Some(world.link(first(one)?, first(other)?))
+            });
+            let ends = [one.into(), other.into()];
+            html! { if let Some(network) = network { { link_dialog(network, ends, &bench.on_act, on_close, bench.lang) } } }
         }
         Sheet::Reach => reach_dialog(&bench.app, on_close),
         Sheet::Pictures => {

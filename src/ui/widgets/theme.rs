@@ -34,6 +34,8 @@ pub struct Theme {
     /// The colour of term 0.
     pub idle: String,
     idle_tint: String,
+    /// The fill of a region's box. It is grey, because colour is the term.
+    pub region: String,
     pub water: String,
     pub bank: String,
     pub ink: String,
@@ -60,6 +62,8 @@ pub const ON_TERM: &str = "#1b1f24";
 /// The share of a term's colour in its tint and in its lines. The rest is the panel's colour.
 const TINT_PERCENT: u32 = 22;
 const LINE_PERCENT: u32 = 55;
+/// The share of ink in the fill of a region.
+const REGION_PERCENT: u32 = 6;
 
 thread_local! {
     /// Reading the tokens forces the browser to compute styles, so all canvases share one reading.
@@ -125,6 +129,7 @@ impl Theme {
             }),
             idle: token("--idle"),
             idle_tint: mix(&token("--idle"), TINT_PERCENT, &panel),
+            region: mix(&token("--ink"), REGION_PERCENT, &panel),
             water: token("--water"),
             bank: token("--bank"),
             ink: token("--ink"),

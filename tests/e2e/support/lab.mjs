@@ -7,14 +7,15 @@ import { drawn, stand, state } from "./user.mjs";
 export const entries = (page, text) => page.locator(".logs .entry").and(page.getByTitle(text));
 export const wait = async (page, ms) => stand(page, (await state(page)).simulated_us + 1000 * ms);
 
-/** The line shows the latest request of each client and some open ones, and unfolds the others. */
+/** The line shows the latest request of each client and some open ones, and unfolds the others. `texts` omit the times of saved writes. */
 export async function chips(page, ...texts) {
   const fold = page.locator(".request.is-fold");
   await drawn(page);
   const isFolded = await fold.isVisible();
   if (isFolded) await fold.click();
   const all = page.locator(".request:not(.is-fold)");
-  await eventually(async () => assert.deepEqual((await all.allTextContents()).sort(), texts.sort()));
+  const shown = async () => (await all.allTextContents()).map((text) => text.replace(/(?<=saved)( in|,) [\d.]+\sm?s$/, ""));
+  await eventually(async () => assert.deepEqual((await shown()).sort(), texts.sort()));
   if (isFolded) await fold.click();
 }
 

@@ -166,6 +166,15 @@ async function proxy(page) {
   await photograph(page, "proxy");
 }
 
+async function regions(page) {
+  await page.evaluate(() => (location.hash = "lab/regions"));
+  await button(page, /^Oregon/).waitFor();
+  await stand(page, 1_520_000);
+  await write(page, "x", "1");
+  await stand(page, 1_995_000);
+  await photograph(page, "regions");
+}
+
 /** The numbers are those of the table in docs/lab.md. */
 async function lab(page) {
   await page.evaluate(() => window.flotilla.pause());
@@ -283,7 +292,7 @@ async function presentation(page) {
 }
 
 const PICTURES = {
-  film, lesson, challenge, exam, partition, links, proxy, lab, timers, metrics, spacetime, whatIf, presentation,
+  film, lesson, challenge, exam, partition, links, proxy, regions, lab, timers, metrics, spacetime, whatIf, presentation,
   rules, yourRaft, grading,
 };
 

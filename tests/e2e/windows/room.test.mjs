@@ -51,14 +51,31 @@ step = [
   { at = "600ms", request = { put = "x", value = "1", beside = "S3" } },
 ]`;
 
+/** A write has just been committed in a cluster with so many servers in each region. */
+function inRegions(...counts) {
+  const names = ["Virginia", "Oregon", "Ireland", "Singapore"];
+  let servers = 0;
+  const tables = counts.map((count, place) => {
+    const nodes = Array.from({ length: count }, () => `"S${(servers += 1)}"`);
+    const latencies = names.slice(0, place).map((name, other) => `${name} = "${20 + 10 * place + other}ms"`);
+    return `[[region]]\nname = "${names[place]}"\nnodes = [${nodes}]\nlatency = { ${latencies} }`;
+  });
+  return `title = "T"
+network.latency = "1ms"
+step = [{ timeout = "S1" }, { at = "585ms", request = { put = "x", value = "1", beside = "S1" } }]
+${tables.join("\n")}`;
+}
+const REGIONS = { TWO_REGIONS: inRegions(3, 2), THREE_REGIONS: inRegions(2, 2, 1), FOUR_REGIONS: inRegions(2, 1, 1, 1) };
+
 for (const locale of ["en", "es"]) {
   for (const [device, windows, options] of [["a large window", [LAPTOP, PROJECTOR], {}], ["a phone", PHONES, TOUCH]]) {
     walk(`no word covers another or a server on ${device}, also in a partition: ${locale}`, async (page) => {
       for (const viewport of windows) {
         await page.setViewportSize(viewport);
-        for (const [name, scenario] of Object.entries({ BROKEN_LINKS, PROXY_SEARCHES })) {
+        for (const [name, scenario] of Object.entries({ BROKEN_LINKS, PROXY_SEARCHES, ...REGIONS })) {
           await runUntil(page, 680_000, scenario);
           await isReadable(page, `${name} at ${viewport.width}`);
+          assert.equal(await page.locator(".is-region").count() > 0, name in REGIONS, `${name} at ${viewport.width}`);
         }
 
         for (const servers of [3, 5, 7, 9]) {

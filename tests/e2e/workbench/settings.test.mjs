@@ -1,4 +1,4 @@
-// The panel of settings, the starting point with three servers, and the row of actions that stands still.
+// The panel of settings, the starting points with three servers and with three regions, and the row of actions that stands still.
 
 import assert from "node:assert/strict";
 import { eventually } from "../support/eventually.mjs";
@@ -6,7 +6,7 @@ import { walk } from "../support/harness.mjs";
 import { isInSight, misfits } from "../support/layout.mjs";
 import {
   allAgree, button, choose, counts, drawn, enter, everywhere, fromMore, goes, hasFocus, hurry, isMoment, loaded, moment, newLeader, node,
-  openSettings, openTab, reads, requests, said, showView, stand, state, words, write,
+  openSettings, openTab, pick, reads, requests, said, showView, stand, state, words, write,
 } from "../support/user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -217,6 +217,39 @@ walk("three servers with retries serve their client through crashes, without Ret
   await ends(/during, from S\d/);
   await everywhere(page, "data1", "during");
   await allAgree(page);
+}, { ...LAPTOP, startsBlank: true });
+
+walk("in three regions, a write takes the time of its nearest majority", async (page, url) => {
+  const inRegion = async (region, item) => {
+    await button(page, new RegExp(`^${region}:`)).click();
+    await pick(page, item);
+  };
+  const takes = async (value, time) => {
+    await write(page, "x", value);
+    await pass(page, 1_000);
+    await reads(requests(page), new RegExp(`x=${value}\\s+✓ saved in ${time}\\sms`));
+  };
+
+  await page.goto(`${url}#lab/regions`);
+  await loaded(page);
+  await reads(said(page), /latencies are examples/);
+  await stand(page, 2_000_000);
+  await takes("1", 71);
+  await reads(page.locator(".logs tr:has(.is-deciding)"), /S3.*Oregon.*70\sms majority/s);
+
+  await inRegion("Oregon", "Crash all");
+  await takes("2", 85);
+  await inRegion("Oregon", "Restart all");
+  await inRegion("Virginia", "Latency to Oregon…");
+  for (const field of await page.getByRole("dialog").getByLabel(/Latency/).all()) await enter(field, 20);
+  await page.keyboard.press("Escape");
+  await pass(page, 1_000);
+  await takes("3", 41);
+
+  await inRegion("Oregon", "Cut off");
+  assert.match(await button(page, /^Oregon:/).getAttribute("aria-description"), /Virginia and Oregon: cut; .*Oregon and Ireland: cut/);
+  await inRegion("Ireland", "Use a client here");
+  await takes("4", "\\d{3}");
 }, { ...LAPTOP, startsBlank: true });
 
 walk("in every language, a partition moves no control of the row, and a reload leaves the header as it is", async (page) => {

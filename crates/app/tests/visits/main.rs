@@ -44,6 +44,7 @@ mod proxy;
 mod random;
 mod random_homework;
 mod random_marking;
+mod regions;
 mod repairs;
 mod replaced_work;
 mod rest;

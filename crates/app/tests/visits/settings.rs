@@ -362,7 +362,7 @@ fn each_starting_point_has_its_address() {
 #[test]
 fn three_servers_introduce_their_client_and_survive_a_reload() {
     let mut tab = Tab::open(&Rc::default(), "lab/three");
-    assert_eq!(remark(&tab), Some(Remark::WorkOfProxy));
+    assert_eq!(remark(&tab), Some(Remark::StartedAt(StartingPoint::Three)));
     tab.run_for(500);
     tab.crash(1);
     let own = world(&tab).digest();

@@ -149,6 +149,15 @@ fn with_setting(text: &str, nodes: usize, key: &str, value: &str) -> Result<Stri
             document.entry("nodes").or_insert(count);
             (node_table(&mut document, id), key)
         }
+        // The name of a region may have dots.
+        _ if let Some(regions) = key.strip_prefix("region.") => {
+            let (one, other) = regions
+                .split_once(".latency.")
+                .ok_or("name two regions, as in `region.Virginia.latency.Oregon`")?;
+            // The other region may give the same latency.
+            latencies_of(&mut document, other)?.remove(one);
+            (Some(latencies_of(&mut document, one)?), other)
+        }
         _ => return Err(none.to_owned()),
     };
 
@@ -160,6 +169,24 @@ fn with_setting(text: &str, nodes: usize, key: &str, value: &str) -> Result<Stri
         .unwrap_or_else(|| Value::String(value.to_owned()));
     table.ok_or(none)?.insert(last.to_owned(), value);
     Ok(document.to_string())
+}
+
+/// Finds or adds the `latency` table of a region.
+fn latencies_of<'d>(document: &'d mut Table, name: &str) -> Result<&'d mut Table, String> {
+    let regions = document.get_mut("region").and_then(Value::as_array_mut);
+    let mut tables = regions
+        .into_iter()
+        .flatten()
+        .filter_map(Value::as_table_mut);
+    let region = tables.find(|region| region.get("name").and_then(Value::as_str) == Some(name));
+
+    let latencies = region.and_then(|region| {
+        let entry = region.entry("latency");
+        entry
+            .or_insert_with(|| Value::Table(Table::new()))
+            .as_table_mut()
+    });
+    latencies.ok_or_else(|| format!("the file has no region \"{name}\""))
 }
 
 /// Finds or adds the `[[node]]` table of a node. Returns `None` if `node` is no array of tables.
@@ -186,6 +213,26 @@ mod tests {
     fn quotes_hide_commas_and_brackets() {
         let values = [r#""a[""#, "'b,}'", r#""c\",\\""#, "[1, 2]", "it's", "3"];
         assert_eq!(split_values(&values.join(",")), values);
+    }
+
+    #[test]
+    fn either_region_can_name_a_latency() {
+        let text = "title = 'T'\nregion = [
+            { name = 'Ohio', nodes = ['S1'], latency.'St. Kilda' = '40ms' },
+            { name = 'St. Kilda', nodes = ['S2'] },
+        ]";
+        let latency = |key: &str| {
+            let all = variants(text, &[format!("{key}=90ms").parse().unwrap()])?;
+            Ok::<_, String>(all[0].1.config.slowest_latency().to_string())
+        };
+
+        assert_eq!(latency("region.Ohio.latency.St. Kilda").unwrap(), "90 ms");
+        assert_eq!(latency("region.St. Kilda.latency.Ohio").unwrap(), "90 ms");
+        let error = latency("region.Ohio.latency.Iowa").unwrap_err();
+        assert!(
+            error.ends_with("the file has no region \"Iowa\""),
+            "{error}"
+        );
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The parts of a challenge's goal, and how near a run is to it.
 
 use flotilla_explain::Run;
-use flotilla_raft::{NodeId, Term};
+use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_simulator::scenario::{ByNode, Expectation, ExpectedFact, Fact, NodeWord, all_hold};
 use flotilla_simulator::sim::{Server, World};
 
@@ -20,20 +20,19 @@ pub fn goal_logs(goal: &Expectation, world: &World) -> GoalLogs {
     all
 }
 
-/// The value for each server that a fact names, one by one or as `all`.
+/// The value for each server that a fact names: one by one, by its region, or as `all`.
 pub(super) fn named<T: Clone>(values: &ByNode<T>, world: &World) -> Vec<(NodeId, T)> {
     let mut all = Vec::new();
     for (servers, value) in values {
-        if servers.0.contains(&NodeWord::All) {
-            all.extend(
-                world
-                    .servers()
-                    .iter()
-                    .map(|server| (server.id(), value.clone())),
-            );
-        } else {
-            all.extend(servers.named().map(|id| (id, value.clone())));
+        let mut ids = NodeSet::from_iter(servers.named());
+        for &word in &servers.0 {
+            match word {
+                NodeWord::All => ids.extend(world.servers().iter().map(|server| server.id())),
+                NodeWord::Region(name) => ids = ids.union(world.servers_in(name)),
+                NodeWord::One(_) | NodeWord::Followers => {}
+            }
         }
+        all.extend(ids.iter().map(|id| (id, value.clone())));
     }
     all
 }

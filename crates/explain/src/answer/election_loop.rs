@@ -105,7 +105,7 @@ fn condition(
         }
         LoopCondition::RareHeartbeats => Principle::TIMING,
         LoopCondition::AlikeTimeouts => {
-            why.say(Reason::TimeoutsAlike(timeout, world.network().latency));
+            why.say(Reason::TimeoutsAlike(timeout, world.slowest_latency()));
             Principle::RANDOM_TIMEOUTS
         }
     }

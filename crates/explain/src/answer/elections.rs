@@ -804,7 +804,7 @@ fn missing_votes(why: &mut Reasoner<'_>, ballot: &Ballot) {
 fn late_requests(why: &mut Reasoner<'_>, ballots: &[Ballot]) -> Option<()> {
     let first = ballots.iter().min_by_key(|ballot| ballot.opened)?;
     let config = why.world.config();
-    let usual = [config.network.latency, config.disk.sync]
+    let usual = [config.slowest_latency(), config.disk.sync]
         .into_iter()
         .filter(|&time| !is_slow(time, why.world));
     let due = usual.fold(first.opened, |due, time| due + time.high());

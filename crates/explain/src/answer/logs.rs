@@ -38,7 +38,7 @@ pub(super) fn received(server: NodeId, world: &World) -> Option<MessageHead> {
 /// The time that a message from `start` and its reply take without any fault.
 pub(super) fn trip(why: &Reasoner<'_>, start: Time) -> Period {
     let config = why.world.config();
-    let end = start + (config.network.latency.high() + config.disk.sync.high()) * 2;
+    let end = start + (config.slowest_latency().high() + config.disk.sync.high()) * 2;
     Period::new(start, end.min(why.world.now()))
 }
 

@@ -379,7 +379,7 @@ fn short_timeout(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, at: Time) -
     let leader = why.world.server(leader)?;
     let timeout = server.raft().election_timeout.low();
     let heartbeat = leader.raft().heartbeat;
-    let latency = why.world.config().network.latency;
+    let latency = why.world.config().latency(leader.id(), id);
     if timeout + latency.low() > heartbeat + latency.high() {
         return None;
     }

@@ -16,6 +16,7 @@ mod present_fault;
 mod quorum_wait;
 mod recent;
 mod request;
+mod write_time;
 
 pub(crate) use awaited_reply::{AwaitedReply, Whereabouts};
 pub(crate) use before_action::BeforeAction;
@@ -51,3 +52,4 @@ pub(crate) use request::{
     is_overwritten_copy, is_recognised_retry, last_press, missed_write, overlapping_write,
     overtaking_write, unapplied_write,
 };
+pub use write_time::{Confirmation, ShareInCommit, WriteTime};

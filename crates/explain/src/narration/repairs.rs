@@ -36,7 +36,7 @@ impl Repairs {
                     .server(id)
                     .filter(|server| server.log().last_index() > LogIndex::ZERO)?;
                 // Two messages that have only changed places need no repair.
-                let soon = run.world.now() + run.world.config().network.latency.high();
+                let soon = run.world.now() + run.world.config().slowest_latency().high();
                 if overtaken_entry(follower, run.world)
                     .is_some_and(|flight| flight.arrives() <= soon)
                 {

@@ -2,16 +2,18 @@
 
 use std::fmt::Display;
 
-use flotilla_raft::{NodeId, Term};
+use flotilla_raft::{NodeId, Span, Term};
 use flotilla_simulator::sim::kv::Operation;
-use flotilla_simulator::sim::{OperationRecord, Server, World};
+use flotilla_simulator::sim::{OperationRecord, RegionName, Server, World};
 use flotilla_text::i18n::{Lang, Placeholder, catalogue, list_with_and, paragraph, say};
 
 use super::requests::{NAMED_MAX, count_of_writes};
 use super::{ActionPast, WhyQuestion};
-use crate::facts::{FateChange, WriteFate, has_fates, is_recognised_retry, overtaking_write};
+use crate::facts::{
+    FateChange, WriteFate, WriteTime, has_fates, is_recognised_retry, overtaking_write,
+};
 use crate::observed::Observers;
-use crate::wording::{EntryFate, TheClient, WriteName, quoted};
+use crate::wording::{EntryFate, InWords, TheClient, WriteName, quoted};
 
 catalogue! {
     enum FateLine {
@@ -25,6 +27,11 @@ catalogue! {
         Gone(writes: String, count: usize): "{writes} is gone: it was never committed." | "{writes} are gone: they were never committed." for count;
         Uncommitted(writes: String, count: usize): "{writes} is not committed yet." | "{writes} are not committed yet." for count;
         Untaken(writes: String): "No leader has accepted {writes}.";
+
+        /// `time` is a duration, here and below.
+        SavedIn(write: WriteName, time: InWords<Span>): "{write} is saved in {time}.";
+        SavedFarIn(write: WriteName, time: InWords<Span>, region: RegionName): "{write} is saved in {time}, by a leader in {region}.";
+        Completed(server: NodeId, region: RegionName, time: InWords<Span>): "{server} in {region} completed the majority after {time}.";
 
         /// `write` and `later` are keys with their values, such as "x=1".
         SavedLate(write: WriteName, later: WriteName): "{write} is saved, after {later}.";
@@ -48,6 +55,8 @@ pub struct WriteResult {
     pub writes: Vec<NamedWrite>,
     /// Only saved writes have one.
     pub retry: Option<RetryEffect>,
+    /// Only a single saved write has one, and only in a cluster with regions.
+    pub time: Option<WriteTime>,
 }
 
 /// What a further attempt at a write has done to its key.
@@ -140,6 +149,10 @@ impl WriteResult {
             results.push(Self::of(fate, alike.collect(), leader, run));
         }
         results.sort_by_key(|result| result.fate.is_saved());
+        // Two fates leave no room for the time.
+        if let [_, second] = &mut results[..] {
+            second.time = None;
+        }
         results
     }
 
@@ -162,12 +175,18 @@ impl WriteResult {
             _ => None,
         };
 
+        let time = match alike[..] {
+            [(write, _)] if fate == WriteFate::Saved => WriteTime::of(write, run),
+            _ => None,
+        };
+
         let writes = alike.iter();
         let writes = writes.map(|(write, change)| NamedWrite::of(write, change, run.world));
         Self {
             fate,
             writes: writes.collect(),
             retry,
+            time,
         }
     }
 
@@ -220,6 +239,10 @@ impl WriteResult {
             return effect;
         }
 
+        if let Some((time, write)) = self.time.zip(self.writes.first()) {
+            return say_time(write.name.clone(), time, lang);
+        }
+
         let line = match self.fate {
             WriteFate::Survived if count > 1 => FateLine::NoneLost,
             WriteFate::Survived => FateLine::Survived(writes),
@@ -232,6 +255,16 @@ impl WriteResult {
         };
         paragraph([line.say(lang)].into_iter().chain(effect), lang)
     }
+}
+
+fn say_time(write: WriteName, time: WriteTime, lang: Lang) -> String {
+    let saved = match time.far_leader {
+        Some(region) => FateLine::SavedFarIn(write, InWords(time.saved), region),
+        None => FateLine::SavedIn(write, InWords(time.saved)),
+    };
+    let (server, region) = time.decider;
+    let completed = FateLine::Completed(server, region, InWords(time.committed));
+    paragraph([saved.say(lang), completed.say(lang)], lang)
 }
 
 /// Empty if they are too many to name.

@@ -406,6 +406,6 @@ fn patience(run: Observers<'_>) -> Span {
     if is_taught(run) {
         Span(0)
     } else {
-        run.world.network().latency.high() + QUIET
+        run.world.slowest_latency().high() + QUIET
     }
 }

@@ -488,8 +488,9 @@ impl Chronicle {
         let link = world.link(from, to);
         let own = world.own_conditions(from, to).unwrap_or_default();
 
-        let slow = match own.latency {
-            _ if !is_worth_noting(link.latency, world.config().network.latency, world) => None,
+        let config = world.config();
+        let slow = match own.latency.or(config.regions.latency_of_link(from, to)) {
+            _ if !is_worth_noting(link.latency, config.latency(from, to), world) => None,
             Some(latency) => Some(CauseNote::SlowLink(from, to, latency)),
             None => Some(CauseNote::SlowNetwork(link.latency)),
         };
@@ -570,7 +571,9 @@ pub(crate) fn is_slow_link(latency: SpanRange, world: &World) -> bool {
             .clock_rate()
             .true_span(server.raft().election_timeout.low())
     };
-    let is_harmless = latency == config.network.latency && world.servers().iter().all(fits);
+    let is_initial = latency == config.network.latency
+        || config.regions.latencies().any(|other| other == latency);
+    let is_harmless = is_initial && world.servers().iter().all(fits);
     is_slow(latency, world) && !is_harmless
 }
 

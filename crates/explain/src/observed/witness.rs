@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 
 use flotilla_raft::{
     Entry, InstallResult, LogIndex, NodeId, NodeSet, Policy, Refusal, RequestWait, Rule,
-    RuleChange, Term, Time, VoteRefusal,
+    RuleChange, Span, Term, Time, VoteRefusal,
 };
 use flotilla_simulator::check::{CommittedEntries, Count, Monitor, Property, TermPrefix};
 use flotilla_simulator::recent_vec::RecentVec;
@@ -85,7 +85,13 @@ struct Remembered {
     got_entries: bool,
     /// The last index that it has written; its disk may not have it yet.
     written: LogIndex,
+    /// The last entry that it has appended as a leader, and the last that a leader knows it to have.
+    appended: Option<EntryEvent>,
+    confirmed: Option<EntryEvent>,
 }
+
+/// An index, the term of the leader that has appended it or heard of its copy, and the time of that.
+type EntryEvent = ((LogIndex, Term), Time);
 
 /// A refused vote or PreVote.
 #[derive(Clone, Copy, Debug)]
@@ -178,6 +184,8 @@ impl Witness {
     }
 
     fn appended(&mut self, world: &World, leader: NodeId, index: LogIndex) {
+        self.node_mut(leader).appended = entry_event(world, leader, index);
+
         // Only a second leader of a term, or a deposed one, appends at a committed index.
         if index <= self.committed_index().max(self.declared.last)
             && let Some(leader) = world.server(leader)
@@ -277,6 +285,9 @@ impl Witness {
                 });
             }
             Rule::AppendEntries { .. } => self.node_mut(node).got_entries = true,
+            Rule::MatchAdvanced { of, match_index } => {
+                self.node_mut(of).confirmed = entry_event(world, node, match_index);
+            }
             Rule::SendSnapshot { to, .. } => self.sends_snapshot(node, to, delivered, now),
             Rule::CountVote { from, votes, .. } => self.counted(world, node, from, votes),
             Rule::LeaderCommit { old, new } => {
@@ -804,6 +815,19 @@ impl Witness {
         Some(self.commit_record(index)?.1)
     }
 
+    /// The time from the leader's append of its newest `entry` until it had the follower's confirmation.
+    pub(crate) fn confirmed_after(
+        &self,
+        leader: NodeId,
+        follower: NodeId,
+        entry: (LogIndex, Term),
+    ) -> Option<Span> {
+        let time = |event: Option<EntryEvent>| Some(event.filter(|&(its, _)| its == entry)?.1);
+        let appended = time(self.nodes.get(leader.index())?.appended)?;
+        let confirmed = time(self.nodes.get(follower.index())?.confirmed)?;
+        Some(confirmed.since(appended))
+    }
+
     fn commit_record(&self, index: LogIndex) -> Option<(Commit, NodeId)> {
         let place = self
             .commits
@@ -932,4 +956,9 @@ impl Remembered {
         }
         self.removals.push_back(removal);
     }
+}
+
+fn entry_event(world: &World, leader: NodeId, index: LogIndex) -> Option<EntryEvent> {
+    let term = world.server(leader)?.hard_state().current_term;
+    Some(((index, term), world.now()))
 }

@@ -179,7 +179,7 @@ fn has_alike_timeouts(world: &World) -> bool {
                 .true_span(server.raft().election_timeout.high())
         })
         .max();
-    longest <= shortest.map(|shortest| shortest + world.network().latency.high())
+    longest <= shortest.map(|shortest| shortest + world.slowest_latency().high())
 }
 
 /// `true` if elections have lately taken longer than a timeout. The network and the disks may have become faster since.

@@ -111,6 +111,11 @@ pub fn verb_of(text: &str) -> Verb {
             {{ get = {{ key = 'x', client = 'c2' }} }},
             {{ get = {{ key = 'x', client = 'c3' }} }},
             {{ at = '1ms', {text} }},
+        ]
+        region = [
+            {{ name = 'A', nodes = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7'], latency = {{ B = '1ms', C = '1ms' }} }},
+            {{ name = 'B', nodes = [], latency.C = '1ms' }},
+            {{ name = 'C', nodes = [] }},
         ]"
     ));
     script.steps[3].verb.clone()

@@ -43,7 +43,7 @@ impl RoleHolders {
                 let Selector(mut names) = match word {
                     NodeWord::One(node) => self.name_of(node).into(),
                     NodeWord::Followers => self.followers.iter().collect(),
-                    NodeWord::All => word.into(),
+                    NodeWord::All | NodeWord::Region(_) => word.into(),
                 };
                 names.retain(|name| !words.contains(name));
                 words.extend(names);
@@ -79,7 +79,7 @@ pub(super) fn several(selector: &Selector, world: &World) -> Result<NodeSet, Obs
     fitting(selector, world, |_| true)
 }
 
-/// Returns at least one node for each word. `all` selects only servers that `fits` accepts. A named node is always
+/// Returns at least one node for each word. `all` and a region select only servers that `fits` accepts. A named node is always
 /// returned, so that an impossible act on it is reported.
 pub(super) fn fitting(
     selector: &Selector,
@@ -92,6 +92,9 @@ pub(super) fn fitting(
             NodeWord::One(node) => one(*node, world)?.into(),
             NodeWord::Followers => servers_where(world, is_follower),
             NodeWord::All => servers_where(world, fits),
+            NodeWord::Region(name) => {
+                servers_where(world, fits).intersection(world.servers_in(*name))
+            }
         };
         if nodes.is_empty() {
             return Err(match who {

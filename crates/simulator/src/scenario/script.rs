@@ -14,8 +14,8 @@ use itertools::join;
 use super::format::MAX_DURATION;
 use super::lesson::{Card, Lesson};
 pub use super::verb::Verb;
-use crate::sim::Config;
 use crate::sim::kv::ClientId;
+use crate::sim::{Config, RegionName};
 
 /// The title of a run that began without a file.
 pub const LIVE_TITLE: &str = "A live run";
@@ -54,8 +54,8 @@ pub struct Stretch {
 impl Scenario {
     /// A cluster without a script and without an end, for somebody to act on.
     pub fn live(config: Config, seed: u64) -> Self {
-        let distant = config.distances.iter().map(|distance| distance.client.0);
-        let clients = (0..=distant.max().unwrap_or_default())
+        let placed = config.placed_clients().map(|client| client.0);
+        let clients = (0..=placed.max().unwrap_or_default())
             .map(|client| format!("c{}", client + 1))
             .collect();
         Self {
@@ -218,15 +218,18 @@ pub enum NodeWord {
     /// Every follower with a vote.
     Followers,
     All,
+    /// Like `All`, among the servers of this region.
+    Region(RegionName),
 }
 
 impl fmt::Display for NodeWord {
-    /// As in a file: `S1`, `leader`, `followers`, `all`.
+    /// As in a file: `S1`, `leader`, `followers`, `all`, `Oregon`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::One(node) => node.fmt(f),
             Self::Followers => f.write_str("followers"),
             Self::All => f.write_str("all"),
+            Self::Region(name) => name.fmt(f),
         }
     }
 }
@@ -254,6 +257,12 @@ impl From<NodeWord> for Selector {
 impl From<NodeSelector> for Selector {
     fn from(node: NodeSelector) -> Self {
         NodeWord::One(node).into()
+    }
+}
+
+impl From<RegionName> for Selector {
+    fn from(region: RegionName) -> Self {
+        NodeWord::Region(region).into()
     }
 }
 

@@ -7,6 +7,7 @@ use flotilla_raft::{Input, MembershipChange, MessageKind, NodeId, NodeSet, Span,
 use super::clock::ClockRate;
 use super::config::{Probability, ReadFrom, SpanRange};
 use super::event::{EventId, Happening};
+use super::regions::RegionName;
 use super::world::World;
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::obstacle::Obstacle;
@@ -432,6 +433,8 @@ pub struct LoadConfig {
     pub writes: Probability,
     /// [`ENDLESS`] if the load runs until it is stopped.
     pub until: Time,
+    /// `None` puts its clients in the first region, if the cluster has regions.
+    pub region: Option<RegionName>,
 }
 
 impl LoadConfig {
@@ -443,6 +446,7 @@ impl LoadConfig {
             keys: 5,
             writes: Probability::from_percent(50),
             until,
+            region: None,
         }
     }
 }

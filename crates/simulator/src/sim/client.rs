@@ -6,6 +6,7 @@ use std::sync::Arc;
 use flotilla_raft::{NodeId, Span, Time};
 use serde::Serialize;
 
+use super::regions::RegionName;
 use crate::recent_vec::RecentVec;
 use crate::sim::kv::{ClientId, Operation, Response};
 
@@ -83,6 +84,8 @@ pub struct Client {
     name: Arc<str>,
     /// `true` once a `request` has used its session. Its name then means nothing to a reader.
     pub(super) is_for_requests: bool,
+    /// The region of its load.
+    pub(super) region: Option<RegionName>,
     operations: u64,
     current: Option<u64>,
     queue: VecDeque<u64>,
@@ -141,6 +144,7 @@ impl Clients {
             self.clients.push(Client {
                 name: name.into(),
                 is_for_requests: false,
+                region: None,
                 operations: 0,
                 current: None,
                 queue: VecDeque::new(),
@@ -155,6 +159,10 @@ impl Clients {
 
     pub(super) fn use_for_requests(&mut self, id: ClientId) {
         self.clients[id.0 as usize].is_for_requests = true;
+    }
+
+    pub(super) fn set_region(&mut self, id: ClientId, region: Option<RegionName>) {
+        self.clients[id.0 as usize].region = region;
     }
 
     /// The time when the client opened its present session, if it has one.

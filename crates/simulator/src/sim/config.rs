@@ -12,6 +12,7 @@ use serde::Serialize;
 
 use super::action::{NetworkChange, NodeChange};
 use super::clock::ClockRate;
+use super::regions::{ClientRegion, RegionName, Regions};
 use crate::sim::kv::{ClientId, SESSION_TIMEOUT};
 
 /// A range of durations with both ends included. Values are drawn uniformly.
@@ -96,7 +97,7 @@ impl Probability {
     }
 }
 
-/// The conditions of every link between two nodes.
+/// The conditions of every link between two nodes. Between two regions, their latency replaces this one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NetworkConfig {
     /// Time from sender to receiver, drawn for each message.
@@ -419,6 +420,8 @@ pub struct Config {
     /// Exceptions from `proxy.latency`.
     pub distances: Vec<Distance>,
     pub raised_terms: RaisedTerms,
+    pub regions: Regions,
+    pub client_regions: Vec<ClientRegion>,
 }
 
 /// The term to which the reader of a file raised the starting terms, if it did.
@@ -458,11 +461,34 @@ impl Config {
         self.start.iter().find(|start| start.id == id)
     }
 
-    /// Returns the latency of a client's messages between proxy and node.
-    pub(crate) fn latency_between(&self, client: ClientId, node: NodeId) -> SpanRange {
+    /// The latency with which a link starts.
+    pub fn latency(&self, from: NodeId, to: NodeId) -> SpanRange {
+        let between_regions = self.regions.latency_of_link(from, to);
+        between_regions.unwrap_or(self.network.latency)
+    }
+
+    /// The slowest latency with which any link starts.
+    pub fn slowest_latency(&self) -> SpanRange {
+        self.regions.slowest(self.network.latency)
+    }
+
+    /// The latency that a client has of its own between the proxy and a node.
+    pub(super) fn distance(&self, client: ClientId, node: NodeId) -> Option<SpanRange> {
         let mut distances = self.distances.iter();
         let own = distances.find(|distance| (distance.client, distance.node) == (client, node));
-        own.map_or(self.proxy.latency, |distance| distance.latency)
+        own.map(|distance| distance.latency)
+    }
+
+    /// `None` unless the client names its region.
+    pub(crate) fn region_of_client(&self, client: ClientId) -> Option<RegionName> {
+        let mut places = self.client_regions.iter();
+        Some(places.find(|place| place.client == client)?.region)
+    }
+
+    /// The clients that have a region or distances of their own. A client may come several times.
+    pub fn placed_clients(&self) -> impl Iterator<Item = ClientId> {
+        let in_regions = self.client_regions.iter().map(|place| place.client);
+        in_regions.chain(self.distances.iter().map(|distance| distance.client))
     }
 
     /// The default for new runs in the page. Its proxy is attentive, and its leaders append each
@@ -491,6 +517,8 @@ impl Default for Config {
             start: Vec::new(),
             distances: Vec::new(),
             raised_terms: RaisedTerms::default(),
+            regions: Regions::default(),
+            client_regions: Vec::new(),
         }
     }
 }

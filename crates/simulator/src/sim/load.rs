@@ -52,12 +52,15 @@ impl World {
 
     pub(super) fn begin_load(&mut self, config: LoadConfig) {
         let number = self.loads.len() as u32;
-        let clients = (1..=config.clients)
+        let clients: Vec<_> = (1..=config.clients)
             .map(|client| match number {
                 0 => self.clients.named(&format!("load-{client}")),
                 _ => self.clients.named(&format!("load{}-{client}", number + 1)),
             })
             .collect();
+        for &client in &clients {
+            self.clients.set_region(client, config.region);
+        }
         self.loads.push(Load {
             config,
             random: Stream::new(self.seed, "load", u64::from(number)),

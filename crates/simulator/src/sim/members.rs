@@ -26,7 +26,7 @@ impl World {
 
     /// Adds a server with an empty disk. During a partition, it is alone.
     fn add_server(&mut self, id: NodeId) {
-        self.network.grow(id, self.seed);
+        self.network.grow(id, self.seed, &self.config.regions);
         if !self.groups.is_empty() {
             for other in self.servers.all() {
                 self.network.set_partitioned(id, other.id, true);

@@ -31,6 +31,7 @@ mod proxy;
 mod queue;
 mod random;
 mod recording;
+mod regions;
 mod replay;
 mod requests;
 mod retries;
@@ -71,6 +72,7 @@ pub use recording::{
     Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, ObservedMessage,
     RecordedCommand, Recording,
 };
+pub use regions::{ClientRegion, Region, RegionName, Regions};
 pub use requests::{REQUESTS_MAX, RequestState};
 pub use retries::first_copy;
 pub use sender::Sender;

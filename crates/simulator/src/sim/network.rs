@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use flotilla_raft::{Body, Message, NodeId, NodeSet, Span, Time};
 
 use super::action::NetworkChange;
-use super::config::NetworkConfig;
+use super::config::{NetworkConfig, SpanRange};
 use super::event::{EventId, MessageHead};
 use super::intermittence::Intermittence;
 use super::queue::Trigger;
 use super::random::Stream;
+use super::regions::Regions;
 use crate::sim::kv::SharedCommand;
 
 /// The delay of a message that is held. No run lasts longer, so it arrives only if somebody delivers it.
@@ -98,20 +99,24 @@ struct Link {
     cut: bool,
     /// The ends are in different groups of a partition.
     partitioned: bool,
-    /// Conditions that differ from the network's.
+    /// Present if the ends are in different regions.
+    between_regions: Option<SpanRange>,
+    /// Conditions that replace those of the network and the regions.
     own: NetworkChange,
     /// The latest arrival on this link, for networks that keep the order.
     last_arrival: Time,
 }
 
 impl Link {
-    fn new(seed: u64, from: usize, to: usize) -> Self {
+    fn new(seed: u64, from: usize, to: usize, regions: &Regions) -> Self {
         // The stream's name depends only on the two ends, so adding nodes does not change it.
         let number = from as u64 * u64::from(NodeId::MAX) + to as u64;
         Self {
             random: Stream::new(seed, "link", number),
             cut: false,
             partitioned: false,
+            between_regions: regions
+                .latency_of_link(NodeId::from_index(from), NodeId::from_index(to)),
             own: NetworkChange::default(),
             last_arrival: Time::ZERO,
         }
@@ -137,7 +142,7 @@ pub(super) struct Network {
 }
 
 impl Network {
-    pub(super) fn new(config: NetworkConfig, nodes: NodeSet, seed: u64) -> Self {
+    pub(super) fn new(config: NetworkConfig, nodes: NodeSet, seed: u64, regions: &Regions) -> Self {
         let mut network = Self {
             config,
             nodes: 0,
@@ -150,13 +155,13 @@ impl Network {
             sent: 0,
         };
         if let Some(last) = nodes.iter().last() {
-            network.grow(last, seed);
+            network.grow(last, seed, regions);
         }
         network
     }
 
     /// Adds the links of a new node; existing links stay as they are.
-    pub(super) fn grow(&mut self, node: NodeId, seed: u64) {
+    pub(super) fn grow(&mut self, node: NodeId, seed: u64, regions: &Regions) {
         let old_nodes = self.nodes;
         let nodes = old_nodes.max(node.index() + 1);
 
@@ -169,7 +174,7 @@ impl Network {
                 {
                     self.links.push(link);
                 } else {
-                    self.links.push(Link::new(seed, from, to));
+                    self.links.push(Link::new(seed, from, to, regions));
                 }
             }
         }
@@ -414,18 +419,28 @@ impl Network {
         found
     }
 
-    /// Returns the conditions of a link: its own ones replace the network's.
+    /// Returns the conditions of a link: its own ones replace the usual ones.
     pub(super) fn conditions(&self, from: NodeId, to: NodeId) -> NetworkConfig {
-        self.config.changed(self.links[self.position(from, to)].own)
+        let own = self.links[self.position(from, to)].own;
+        self.usual_conditions(from, to).changed(own)
     }
 
-    /// Returns the conditions that differ from the network's, if any.
+    /// Returns the conditions that the network and the regions give a link.
+    pub(super) fn usual_conditions(&self, from: NodeId, to: NodeId) -> NetworkConfig {
+        let between_regions = self.links[self.position(from, to)].between_regions;
+        NetworkConfig {
+            latency: between_regions.unwrap_or(self.config.latency),
+            ..self.config
+        }
+    }
+
+    /// Returns the conditions that replace the usual ones, if any.
     pub(super) fn own_conditions(&self, from: NodeId, to: NodeId) -> Option<NetworkChange> {
         let own = self.links[self.position(from, to)].own;
         (own != NetworkChange::default()).then_some(own)
     }
 
-    /// `None` gives the link the network's conditions again.
+    /// `None` gives the link its usual conditions again.
     pub(super) fn change_link(&mut self, from: NodeId, to: NodeId, change: Option<NetworkChange>) {
         let own = &mut self.link_mut(from, to).own;
         *own = change.map_or_else(NetworkChange::default, |change| change.over(*own));

@@ -4,12 +4,13 @@ use std::hash::Hash;
 
 use flotilla_raft::{Input, Node, NodeId, NodeSet, Refusal, RequestId, Span, Time};
 
-use super::client::{OperationFailure, Outcome};
+use super::client::{OperationFailure, OperationRecord, Outcome};
 use super::config::{ReadMode, SpanRange};
 use super::event::{Happening, OperationStep};
 use super::legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 use super::proxy::{ProxyDecision, SearchAttempts};
 use super::queue::Trigger;
+use super::regions::RegionName;
 use super::world::World;
 use crate::sim::kv::{ClientId, Command, Operation, Response, SessionExpired};
 
@@ -494,30 +495,50 @@ impl World {
     }
 
     fn dispatch(&mut self, leg: Leg) {
-        let operation = leg.operation;
-        if self.trail(operation).is_some() {
+        if self.trail(leg.operation).is_some() {
             return self.send_on_connection(leg, false);
         }
 
-        let latency = match (leg.from, leg.to) {
-            _ if leg.load == LegLoad::Request
-                && self.requests.is_instant(operation, leg.attempt) =>
-            {
-                SpanRange::exactly(Span::ZERO)
-            }
-            (LegEnd::Node(node), _) | (_, LegEnd::Node(node))
-                if !self.config.distances.is_empty() =>
-            {
-                match self.clients.record(operation) {
-                    Some(record) => self.config.latency_between(record.client, node),
-                    None => self.proxy.config.latency,
-                }
-            }
-            _ => self.proxy.config.latency,
-        };
-
+        let latency = self.latency_of(&leg);
         let (id, arrives) = self.legs.send(leg, latency);
         self.schedule(arrives, Trigger::Leg(id));
+    }
+
+    /// No leg is faster than the way between its regions, unless its client has a distance of its own.
+    fn latency_of(&self, leg: &Leg) -> SpanRange {
+        let config = &self.config;
+        let has_places = !config.distances.is_empty() || !config.regions.is_empty();
+        let mut distance = None;
+        let mut between_regions = None;
+        if has_places
+            && let Some(node) = leg.server()
+            && let Some(record) = self.clients.record(leg.operation)
+        {
+            distance = config.distance(record.client, node);
+            let ends = self.region_of_sender(record).zip(config.regions.of(node));
+            between_regions = ends.and_then(|(one, other)| config.regions.latency(one, other));
+        }
+
+        let is_instant =
+            leg.load == LegLoad::Request && self.requests.is_instant(leg.operation, leg.attempt);
+        if is_instant && between_regions.is_none() {
+            return SpanRange::exactly(Span::ZERO);
+        }
+        let latency = distance.or(between_regions);
+        latency.unwrap_or(self.proxy.config.latency)
+    }
+
+    /// A request that begins at a server, or beside one, comes from that server's region.
+    pub fn region_of_sender(&self, record: &OperationRecord) -> Option<RegionName> {
+        let regions = &self.config.regions;
+        let beside = self.trail(record.number).map(|trail| trail.beside);
+        if let Some(server) = beside.or_else(|| self.named_server_of(record.number)) {
+            return regions.of(server);
+        }
+        let of_load = self.clients.get(record.client)?.region;
+        of_load
+            .or_else(|| self.config.region_of_client(record.client))
+            .or_else(|| regions.first())
     }
 
     pub(super) fn operation_step(&mut self, number: u64, step: OperationStep) {

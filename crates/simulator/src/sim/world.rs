@@ -86,7 +86,7 @@ impl World {
             .map(|id| Self::starting_server(&config, id, seed))
             .collect();
         let mut world = Self {
-            network: Network::new(config.network, config.nodes, seed),
+            network: Network::new(config.network, config.nodes, seed, &config.regions),
             proxy: Proxy::new(config.proxy),
             requests: Requests::default(),
             lab_clients: LabClients::new(seed),

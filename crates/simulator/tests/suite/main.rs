@@ -12,5 +12,6 @@ mod membership;
 mod mutants;
 mod no_op;
 mod read_routes;
+mod regions;
 mod scenarios;
 mod world;

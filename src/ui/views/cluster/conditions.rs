@@ -1,9 +1,9 @@
-//! The fields for latency, loss and duplication, and the dialog that sets them for one link in both directions.
+//! The fields for latency, loss and duplication, and the dialog that sets them in both directions, for one link or
+//! for all between two regions.
 
 use flotilla_app::session::act::Act;
 use flotilla_app::settings::network_change;
-use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::{Links, Verb};
+use flotilla_simulator::scenario::{Links, Selector, Verb};
 use flotilla_simulator::sim::NetworkConfig;
 use yew::prelude::*;
 
@@ -42,11 +42,12 @@ pub(crate) fn fields(network: &mut NetworkConfig, lang: Lang) -> Vec<FormField<'
 /// Every change takes effect at once.
 pub(crate) fn link_dialog(
     network: NetworkConfig,
-    (one, other): (NodeId, NodeId),
+    [one, other]: [Selector; 2],
     on_act: &Callback<Act>,
     on_close: Callback<()>,
     lang: Lang,
 ) -> Html {
+    let ends = format!("{one} ↔ {other}");
     let on_act = on_act.clone();
     let on_event = Callback::from(move |form: FilledForm| {
         let form = form.submitted();
@@ -58,7 +59,7 @@ pub(crate) fn link_dialog(
         form.reset();
         if typed != network {
             on_act.emit(Act::Do(Verb::Link {
-                links: Links::Between(one.into(), other.into()),
+                links: Links::Between(one.clone(), other.clone()),
                 change: Some(network_change(network, typed)),
             }));
         }
@@ -67,8 +68,9 @@ pub(crate) fn link_dialog(
     let rows = rows(&fields(&mut { network }, lang), lang);
     html! {
         <Dialog title={StageText::Conditions.get(lang)} class="form-dialog" {on_close}>
-            <p class="hint">{ format!("{one} ↔ {other}") }</p>
+            <p class="hint">{ ends }</p>
             { form("", on_event, rows, lang) }
+            <small>{ MenuText::OneWay.get(lang) }</small>
             <small>{ NetworkTexts::new(lang).loss_of_clients() }</small>
         </Dialog>
     }

@@ -33,6 +33,7 @@ catalogue! {
         Intermittent: "Make a link intermittent";
         ResetLink: "Reset its latency and loss";
         LinkConditions: "Latency and loss…";
+        OneWay: "The latency is one way: half of a ping time.";
         Duplication: "Duplication";
         Reorder: "Messages can overtake each other";
         Drop: "Drop";

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use flotilla_app::in_effect::{FAR, InEffect, move_far_away};
+use flotilla_app::screen::Sheet;
 use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
@@ -35,8 +36,8 @@ pub struct Menus {
     pub intermittent: Rc<[(NodeId, NodeId, Span)]>,
     pub session: Session,
     pub on_act: Callback<Act>,
-    /// Opens the form for a link's delay and loss.
-    pub on_conditions: Callback<(NodeId, NodeId)>,
+    /// Opens the form for the latency and the loss of links.
+    pub on_conditions: Callback<Sheet>,
     /// Shows what a server knows. `None` where the place does not offer that.
     pub on_see: Option<Callback<Option<NodeId>>>,
     pub(crate) operation: OperationForm,
@@ -53,7 +54,7 @@ impl Menus {
         item.barred(obstacle.map(|obstacle| obstacle.say(self.lang)))
     }
 
-    fn named(&self, text: MenuText, verb: Verb) -> Item {
+    pub(super) fn named(&self, text: MenuText, verb: Verb) -> Item {
         self.item(text.get(self.lang), verb)
     }
 
@@ -102,7 +103,7 @@ impl Menus {
     }
 
     /// Lets the form send from the client beside this server.
-    fn client(&self, id: NodeId) -> Item {
+    pub(super) fn client(&self, id: NodeId) -> Item {
         let on_pick = self.on_act.reform(move |()| Act::ChooseClient(id));
         let mut item = Item::new(ClientTexts::new(self.lang).use_client(), on_pick);
         item.is_allowed = self.session.has_lab_clients();
@@ -126,7 +127,7 @@ impl Menus {
         period_of(&self.intermittent, from, to)
     }
 
-    fn needs_healing(&self, one: NodeId, other: NodeId) -> bool {
+    pub(super) fn needs_healing(&self, one: NodeId, other: NodeId) -> bool {
         let mut ways = [(one, other), (other, one)].into_iter();
         ways.any(|(from, to)| self.is_cut(from, to) || self.period(from, to).is_some())
     }
@@ -330,12 +331,8 @@ impl Menus {
         let is_cut = self.is_cut(one, other) && self.is_cut(other, one);
         let is_whole = !self.needs_healing(one, other);
 
-        let open = self.on_conditions.reform(move |()| (one, other));
-        let mut conditions = Item::new(MenuText::LinkConditions.get(self.lang), open);
-        conditions.is_allowed = self.session.allows(&Verb::Link {
-            links: both.clone(),
-            change: Some(Default::default()),
-        });
+        let label = MenuText::LinkConditions.get(self.lang);
+        let conditions = self.conditions(label.into(), both.clone(), Sheet::Link(one, other));
 
         let mut items = vec![
             self.named(MenuText::CutBoth, Verb::Cut(both.clone()))
@@ -374,14 +371,25 @@ impl Menus {
         })
     }
 
-    /// `None` unless the link has conditions of its own.
-    fn reset(&self, one: NodeId, other: NodeId) -> Option<Item> {
-        let has_own = self.session.timeline(|timeline| {
+    /// Opens the `sheet` that changes these links.
+    pub(super) fn conditions(&self, label: String, links: Links, sheet: Sheet) -> Item {
+        let mut item = Item::new(label, self.on_conditions.reform(move |()| sheet));
+        let change = Some(Default::default());
+        item.is_allowed = self.session.allows(&Verb::Link { links, change });
+        item
+    }
+
+    pub(super) fn has_own_conditions(&self, one: NodeId, other: NodeId) -> bool {
+        self.session.timeline(|timeline| {
             let own = |from, to| timeline.run().world().own_conditions(from, to);
             own(one, other).or(own(other, one)).is_some()
-        });
+        })
+    }
+
+    /// `None` unless the link has conditions of its own.
+    fn reset(&self, one: NodeId, other: NodeId) -> Option<Item> {
         let links = Links::Between(one.into(), other.into());
-        has_own.then(|| {
+        self.has_own_conditions(one, other).then(|| {
             self.named(
                 MenuText::ResetLink,
                 Verb::Link {

@@ -5,6 +5,7 @@ pub(crate) mod conditions;
 mod grouping;
 pub(crate) mod menu_text;
 pub(crate) mod menus;
+mod region_menus;
 
 use flotilla_app::session::RunId;
 use flotilla_app::session::act::Act;
@@ -14,6 +15,7 @@ use flotilla_explain::wording::Say;
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::PicturePart;
+use flotilla_simulator::sim::RegionName;
 use flotilla_text::i18n::say;
 use flotilla_timeline::BranchId;
 pub(crate) use grouping::Grouping;
@@ -25,7 +27,7 @@ use crate::ui::texts::cluster::StageText;
 use crate::ui::views::inspector::ValueRenderer;
 use crate::ui::views::operations::ClientCard;
 use crate::ui::views::stage::texts::SceneTexts;
-use crate::ui::views::stage::{Press, StageCanvas};
+use crate::ui::views::stage::{Press, RegionTexts, StageCanvas};
 use crate::ui::widgets::hooks::{FrameRequest, use_frames_while, use_is_twin};
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::popover::ContextMenu;
@@ -58,6 +60,8 @@ pub(crate) struct StageProps {
 enum MenuSubject {
     Server(NodeId),
     Link(NodeId, NodeId),
+    Region(RegionName),
+    Line(RegionName, RegionName),
     /// The sentence says what the message is for. It and the fields stay when the message has arrived.
     Message(u64, AttrValue, Html),
 }
@@ -141,6 +145,15 @@ fn context_menu(
             let label = say!(menus.lang, "Link {one} – {other}", one, other);
             (label, None, menus.of_link(one, other))
         }
+        MenuSubject::Region(name) => (
+            name.to_string(),
+            Some(name.to_string().into()),
+            menus.of_region(name),
+        ),
+        MenuSubject::Line(one, other) => {
+            let label = RegionTexts::new(menus.lang).line(one, other);
+            (label.clone(), Some(label.into()), menus.of_line(one, other))
+        }
         MenuSubject::Message(id, ref about, _) => {
             let label = MenuText::Message.get(menus.lang).into();
             (label, Some(about.clone()), menus.of_message(id))
@@ -149,12 +162,12 @@ fn context_menu(
 
     let fields = match subject {
         MenuSubject::Message(.., fields) => fields.clone(),
-        MenuSubject::Server(_) | MenuSubject::Link(..) => Html::default(),
+        _ => Html::default(),
     };
 
     let fold = match *subject {
         MenuSubject::Server(id) => props.has_phone_frame.then(|| menus.fold_of_server(id)),
-        MenuSubject::Link(..) | MenuSubject::Message(..) => None,
+        _ => None,
     };
 
     let deselect = deselect_message(props, subject);
@@ -205,7 +218,7 @@ fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
 
     match (press, &props.draft) {
         (Press::Server(id) | Press::Menu(id, _), _) if is_watched => select(Selection::Node(id)),
-        (Press::Link(..), _) if is_watched => {}
+        (Press::Link(..) | Press::Line(..), _) if is_watched => {}
 
         (Press::Server(id) | Press::Label(id, _), Some(draft)) => {
             props.on_draft.emit(draft.toggled(id));
@@ -227,6 +240,8 @@ fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
             return Some((MenuSubject::Server(id), at));
         }
         (Press::Link(one, other, at), None) => return Some((MenuSubject::Link(one, other), at)),
+        (Press::Region(name, at), None) => return Some((MenuSubject::Region(name), at)),
+        (Press::Line(one, other, at), None) => return Some((MenuSubject::Line(one, other), at)),
         (Press::Flight(selection, at), None) => {
             select(selection);
             let menu = if props.has_explanation {

@@ -578,7 +578,11 @@ impl ServerLogs {
         const LETTER: f64 = 10.0;
         let names = self.props.logs.iter().map(|log| self.names.of(log.id));
         let longest = names.map(|name| name.chars().count()).max();
-        PADDING + LETTER * longest.unwrap_or(0).clamp(2, 7) as f64
+        // A region's name stands under that of its server, in smaller letters.
+        let regions = self.props.logs.iter().filter_map(|log| log.region);
+        let region = regions.map(|name| width_in_letters(name.as_str())).max();
+        let letters = longest.unwrap_or(0).max(region.unwrap_or(0) / 2);
+        PADDING + LETTER * letters.clamp(2, 7) as f64
     }
 
     /// The heading and the width of each column after the logs, in the order of [`Self::notes`].
@@ -683,6 +687,10 @@ impl ServerLogs {
             && let Some(remark) = remarks::unwritten(log, &self.names, self.texts)
         {
             Some(remark)
+        } else if let Some(confirmation) = log.confirmation
+            && !self.props.hidden.has(PicturePart::Counts)
+        {
+            Some(remarks::timed_confirmation(confirmation, self.texts))
         } else {
             self.confirmation(log)
         }
@@ -778,6 +786,7 @@ impl ServerLogs {
                     <span class={classes!(log.is_stranded.then_some("hollow"))} aria-hidden="true">{ "★" }</span>
                 }
                 <span class="visually-hidden">{ " " }{ state }</span>
+                if let Some(region) = log.region { <small class="region-name">{ region.to_string() }</small> }
             </button>
         }
     }

@@ -5,6 +5,8 @@ use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{
     Copies, GUTTER, KnowledgeTexts, Label, LogView, NARROW_GUTTER, Quorums, SMALL_LETTER,
 };
+use flotilla_explain::facts::{Confirmation, ShareInCommit};
+use flotilla_explain::wording::Rounded;
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, labelled, list, width_in_letters};
 use yew::prelude::*;
@@ -143,6 +145,34 @@ pub(super) fn confirmation(copies: Copies, id: NodeId, texts: LogsTexts) -> Opti
         least: 3.0 * SMALL_LETTER,
         short: None,
     })
+}
+
+/// The time at which a follower's confirmation reached its leader.
+pub(super) fn timed_confirmation(confirmation: Confirmation, texts: LogsTexts) -> LogRemark {
+    let time = confirmation.after.rounded_in(texts.lang());
+    let (class, share) = match confirmation.share {
+        ShareInCommit::Counted => (None, texts.is_counted()),
+        ShareInCommit::Deciding => (Some("is-deciding"), texts.makes_majority()),
+        ShareInCommit::Needless => (Some("is-needless"), texts.is_needless()),
+    };
+
+    let least = SMALL_LETTER * (width_in_letters(&time) + 2) as f64;
+    let short = (confirmation.share == ShareInCommit::Deciding).then(|| {
+        (
+            RemarkMark::Counted(confirmation.term),
+            list([&*time, share], texts.lang()),
+        )
+    });
+    let words = html! {
+        <p class={classes!("remark", "timed", class)} title={texts.time_is()}>
+            <b>{ time }</b><small>{ " " }{ share }</small>
+        </p>
+    };
+    LogRemark {
+        words,
+        least,
+        short,
+    }
 }
 
 /// Counts only the copies that the leader knows of.

@@ -4,6 +4,7 @@ use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{CommandWords, RequestSlot, RequestView, listed_requests};
+use flotilla_explain::wording::InWords;
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{Operation, Response};
@@ -193,7 +194,7 @@ fn letter_mark(letter: ClientLetter) -> Html {
     html! { <span class="client-letter">{ letter.to_string() }</span> }
 }
 
-/// Lists each request with its status: `x=1: ✓ saved · x=2: waits for S1`.
+/// Lists each request with its status: `x=1: ✓ saved in 24 ms · x=2: waits for S1`.
 pub(crate) fn requests_text(requests: &[RequestView], lang: Lang) -> String {
     let texts = OperationsTexts::new(lang);
     let chips = requests
@@ -230,6 +231,7 @@ fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
         _ => return texts.waits_for_leader().to_owned(),
     };
 
+    let waited = InWords(record.waited().unwrap_or_default());
     match &record.outcome {
         Outcome::Pending if request.missing.is_some_and(|missing| !missing.is_awaited()) => {
             texts.outcome_unknown().to_owned()
@@ -240,8 +242,8 @@ fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
             texts.value_from(&cut(value, LETTERS_MAX), server)
         }
         Outcome::Ok(Response::Value(_)) => texts.no_value_on(server),
-        Outcome::Ok(_) if request.was_already_saved => texts.already_saved().to_owned(),
-        Outcome::Ok(_) => texts.saved().to_owned(),
+        Outcome::Ok(_) if request.was_already_saved => texts.already_saved_after(waited),
+        Outcome::Ok(_) => texts.saved_in(waited),
         Outcome::Failed(OperationFailure::Down(_)) => texts.refused_down(server),
         Outcome::Failed(OperationFailure::Mismatch(_)) => texts.mismatch().to_owned(),
         Outcome::Failed(OperationFailure::NotLeader(_)) => texts.refused_by(server),

@@ -1,6 +1,7 @@
 //! The texts of the clients' operations.
 
 use flotilla_app::session::view::RequestFlaw;
+use flotilla_explain::wording::InWords;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::sim::OperationFailure;
 use flotilla_text::i18n::{catalogue, say};
@@ -35,8 +36,11 @@ catalogue! {
         seeks_leader: "seeks the leader";
         tries_server(server: NodeId): "tries {server}";
         saved: "✓ saved";
+        /// `time` is a duration such as "24 ms", here and below.
+        saved_in(time: InWords<Span>): "✓ saved in {time}";
         /// The server has recognised a retry.
         already_saved: "✓ already saved";
+        already_saved_after(time: InWords<Span>): "✓ already saved, {time}";
         mismatch: "comparison failed";
         value_from(value: &str, server: NodeId): "✓ {value}, from {server}";
         no_value_on(server: NodeId): "✓ no value on {server}";

@@ -81,6 +81,15 @@ impl ClientCast {
             Some(_) | None => 0.0,
         }
     }
+
+    /// The same beside regions. Only the clients of a script stand outside them.
+    pub fn column_beside_regions(&self, room: StageRoom) -> f64 {
+        if self.has_script && room.size.0 >= PHONE_WIDTH {
+            CLIENT_COLUMN.1
+        } else {
+            0.0
+        }
+    }
 }
 
 fn look(scene: &Scene, room: StageRoom) -> ClientLook {
@@ -108,7 +117,18 @@ impl Layout {
         let proxy_inset = if is_wide { PROXY_INSET } else { SEAT_INSET };
         let mut places = cast.places.iter().copied();
 
-        if cast.proxy == Some(ProxyUser::FirstClient) {
+        if !self.regions.is_empty() {
+            if cast.has_seat && cast.look != ClientLook::Hidden {
+                let place = places.next();
+                if cast.proxy == Some(ProxyUser::FirstClient) {
+                    self.stand_in_region(StandOwner::Proxy, place);
+                }
+                self.stand_in_region(StandOwner::Client(place), place);
+            }
+            for beside in places.by_ref() {
+                self.stand_in_region(StandOwner::Client(Some(beside)), Some(beside));
+            }
+        } else if cast.proxy == Some(ProxyUser::FirstClient) {
             let place = places.next();
             match place.filter(|_| !cast.is_seated) {
                 Some(beside) => self.stand_beside(StandOwner::Proxy, beside),

@@ -223,6 +223,9 @@ impl Frame<'_> {
     pub fn hop(&self, flight: &FlightView, progress: f64) -> (Curve, f64) {
         const SERVER_HOP: f64 = 1.0 - CLIENT_HOP;
 
+        if let Some(hop) = self.path_of(flight).and_then(|path| path.hop(progress)) {
+            return hop;
+        }
         let is_request = flight.from == LegEnd::Client;
         match self.way_to_proxy(flight) {
             None => (self.way_of(flight), progress),

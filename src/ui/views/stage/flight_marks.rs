@@ -24,15 +24,21 @@ const REACH: i32 = 14;
 #[derive(Clone, Copy)]
 pub(super) struct FlightMark<'a> {
     pub flight: &'a FlightView,
-    /// The hop on which it is drawn, and the part of that hop. Only a flight that passes the proxy has two.
-    pub way: Curve,
+    /// The part of its whole way.
     pub progress: f64,
+    /// The hop on which it is drawn, and the part of that hop. A flight has several if it passes the proxy or a port.
+    pub way: Curve,
+    pub part: f64,
+    /// `true` if it takes the spokes and lines of regions, which the messages of several links share.
+    shares_way: bool,
     pub middle: Point,
     pub size: (f64, f64),
     /// They are narrow for an entry that shows only its term.
     pub sizes: Sizes,
     /// The number of messages that it stands for.
     pub count: usize,
+    /// `true` if these differ, or follow each other on one link. Copies for several servers can share a command.
+    is_mixed: bool,
     pub has_arrived: bool,
 }
 
@@ -48,7 +54,8 @@ impl FlightMark<'_> {
 
     fn lies_on(&self, other: &Self) -> bool {
         let ends = |mark: &Self| (mark.flight.from, mark.flight.to);
-        ends(self) == ends(other) && self.overlaps(other)
+        let is_on_same_way = ends(self) == ends(other) || self.shares_way && other.shares_way;
+        is_on_same_way && self.overlaps(other)
     }
 
     const fn has_entries(&self) -> bool {
@@ -74,7 +81,13 @@ impl FlightMark<'_> {
                 mark.flight.term,
             )
         };
-        self.lies_on(other) && is_loose(self) && is_loose(other) && kind(self) == kind(other)
+        let has_same_end =
+            self.flight.from == other.flight.from || self.flight.to == other.flight.to;
+        has_same_end
+            && self.lies_on(other)
+            && is_loose(self)
+            && is_loose(other)
+            && kind(self) == kind(other)
     }
 }
 
@@ -111,6 +124,8 @@ impl<'a> Frame<'a> {
                 .find(|other| !other.has_arrived && other.can_join(&mark))
             {
                 other.count += 1;
+                other.is_mixed |=
+                    other.flight.to == flight.to || other.flight.content != flight.content;
             } else {
                 marks.push(mark);
             }
@@ -174,10 +189,10 @@ impl<'a> Frame<'a> {
             Some((aside, (*longest.first()?)?, (*longest.last()?)?))
         })?;
 
-        let progress = first + (last - first) * mark.progress;
+        let part = first + (last - first) * mark.part;
         Some(FlightMark {
-            progress,
-            middle: place(progress, aside),
+            part,
+            middle: place(part, aside),
             ..mark
         })
     }
@@ -246,8 +261,10 @@ impl<'a> Frame<'a> {
         let (way, part) = self.hop(flight, progress);
         FlightMark {
             flight,
+            progress,
             way,
-            progress: part,
+            part,
+            shares_way: self.path_of(flight).is_some(),
             middle: self.spot(flight, progress),
             size: match flight.client_reply() {
                 Some(reply) => self.reply_size(reply),
@@ -256,6 +273,7 @@ impl<'a> Frame<'a> {
             },
             sizes,
             count: 1,
+            is_mixed: false,
             has_arrived: false,
         }
     }
@@ -360,7 +378,7 @@ impl<'a> Frame<'a> {
     fn add_commands(&self, marks: &mut [FlightMark<'a>]) {
         for index in 0..marks.len() {
             let mark = marks[index];
-            if mark.has_arrived || mark.count > 1 || self.legible_stretch(mark.flight).is_none() {
+            if mark.has_arrived || mark.is_mixed || self.legible_stretch(mark.flight).is_none() {
                 continue;
             }
 
@@ -370,7 +388,10 @@ impl<'a> Frame<'a> {
                 (other.has_entries() || !self.scene.is_playing) && whole.overlaps(other)
             });
             if !covers && self.is_off_discs(whole.middle, whole.size, 0.0) {
-                marks[index] = whole;
+                marks[index] = FlightMark {
+                    count: mark.count,
+                    ..whole
+                };
             }
         }
     }

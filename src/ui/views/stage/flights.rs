@@ -1,6 +1,7 @@
 //! Draws the messages and operations that are on their way.
 
 use flotilla_app::session::view::{FlightContent, FlightView};
+use flotilla_simulator::sim::LegEnd;
 
 use super::flight_marks::{FRAME_GAP, FlightMark};
 use super::frame::Frame;
@@ -117,8 +118,12 @@ impl<'a> Frame<'a> {
         }
         if mark.has_arrived {
             // The line leads back to the sender.
-            pen.curve(self.link(flight.from, flight.to).0)
-                .stroke(&pen.theme.accent, 2.0);
+            if let (LegEnd::Node(from), LegEnd::Node(to)) = (flight.from, flight.to) {
+                self.stroke_link(brush, (from, to), 2.0);
+            } else {
+                pen.curve(self.link(flight.from, flight.to).0)
+                    .stroke(&pen.theme.accent, 2.0);
+            }
             outline(brush, mark)
                 .fill(&pen.theme.panel)
                 .stroke(&pen.theme.accent, 2.5);
@@ -152,7 +157,9 @@ impl<'a> Frame<'a> {
             let to = layout.position(flight.to);
             let has_entries = matches!(flight.content, FlightContent::Entries { .. });
             let side = if has_entries { 10.0 } else { 5.0 };
-            (layout.way(from, to, (1.0, 1.0)).at(progress), side)
+            let hop = self.path_of(flight).and_then(|path| path.hop(progress));
+            let (way, part) = hop.unwrap_or_else(|| (layout.way(from, to, (1.0, 1.0)), progress));
+            (way.at(part), side)
         };
 
         for run in flights.chunk_by(|one, other| one.0.term == other.0.term) {
@@ -168,14 +175,14 @@ impl<'a> Frame<'a> {
         let FlightMark {
             flight,
             way,
-            progress,
+            part,
             middle: head,
             ..
         } = *mark;
         let unit = brush.sizes.unit;
-        let on_way = way.at(progress);
+        let on_way = way.at(part);
         let tail = way
-            .at((progress - 56.0 * unit / way.chord()).max(0.0))
+            .at((part - 56.0 * unit / way.chord()).max(0.0))
             .moved(head.x - on_way.x, head.y - on_way.y);
 
         let side = |side: f64| head.along(tail.direction(head), 0.0, side * 4.0 * unit);

@@ -6,12 +6,13 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{FlightView, LostFlight, RoleView, Scene, SceneServer};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::PicturePart;
-use flotilla_simulator::sim::LegEnd;
+use flotilla_simulator::sim::{LegEnd, RegionName};
 use flotilla_text::i18n::Lang;
 
 use super::layout::{Curve, LabelPlace, Layout, PHONE_WIDTH, group_of};
 use super::marks::Brush;
 use super::motion::{MotionOrigin, Motions, Mover};
+use super::regions::RegionPath;
 use super::server::ServerBrush;
 use super::spotlight::StageThing;
 use crate::ui::widgets::pen::Pen;
@@ -30,6 +31,7 @@ pub(super) struct Attention {
     pub has_menus: bool,
     pub hovered: Option<NodeId>,
     pub hovered_link: Option<(NodeId, NodeId)>,
+    pub hovered_line: Option<[RegionName; 2]>,
     /// The groups of a partition while the reader chooses them; some may be empty.
     pub draft: Option<Vec<NodeSet>>,
     /// The chosen servers while the reader chooses one link to cut.
@@ -103,6 +105,7 @@ impl Frame<'_> {
         if !scene.hidden.has(PicturePart::Partition) {
             self.rivers(pen);
         }
+        self.draw_regions(brush);
         self.links(brush);
         self.request_lines(brush);
         self.proxy_lines(brush);
@@ -157,6 +160,11 @@ impl Frame<'_> {
         // A badge or a button may stand below the disc.
         if !layout.sizes.has_labels || server.offers_write {
             return 0.0;
+        }
+
+        if !layout.regions.is_empty() {
+            // Another disc or the region's name may stand above.
+            return layout.side(seat) * 2.0 * CROWN_LEAN;
         }
 
         let is_low = seat.y > layout.centre.y + 1.0;
@@ -222,6 +230,14 @@ impl Frame<'_> {
         }
     }
 
+    /// `None` unless it is a message that travels along the spokes and lines of regions.
+    pub fn path_of(&self, flight: &FlightView) -> Option<RegionPath> {
+        match (flight.from, flight.to) {
+            (LegEnd::Node(from), LegEnd::Node(to)) => self.region_path(from, to),
+            _ => None,
+        }
+    }
+
     pub fn link(&self, from: LegEnd, to: LegEnd) -> Curve {
         let layout = self.layout;
         layout.link(
@@ -270,7 +286,9 @@ impl Frame<'_> {
             Some((sender, server)) => !self.is_across(sender, server),
             None => group(flight.from) == group(flight.to),
         };
-        let barrier = if is_on_one_bank {
+        let barrier = if let Some(path) = self.path_of(flight) {
+            (is_cut || !is_on_one_bank).then(|| path.first_port())
+        } else if is_on_one_bank {
             is_cut.then(|| self.stub_end(self.way_of(flight)) / 2.0)
         } else {
             let crossing = self.layout.rivers.crossing(self.way_of(flight));

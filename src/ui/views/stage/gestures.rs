@@ -193,6 +193,7 @@ impl Gestures {
             Some(HitTarget::Label(id)) => Press::Label(id, at),
             Some(HitTarget::Flight(flight, at)) => Press::Flight(flight.selection(), at),
             Some(HitTarget::Link(one, other)) => Press::Link(one, other, at),
+            Some(HitTarget::Line([one, other])) => Press::Line(one, other, at),
             Some(HitTarget::Sign(_)) | None => Press::Ground,
         });
     }

@@ -39,7 +39,7 @@ enum LineKind {
     Term(Term),
     Note,
     Fault,
-    /// The side of a cut that the user is choosing.
+    /// The side of a cut that the user is choosing, or that splits a region.
     Side,
     /// A press on these words restarts the server.
     Restart,
@@ -139,11 +139,26 @@ impl Frame<'_> {
             && !self.is_tiny()
             && self.scene.servers.len() <= FEW_SERVERS
             && let Some((text, kind)) = self.notes(server).first()
+            && let Some(middle) = self.place_of_note(position, text)
         {
-            let radius = sizes.radius(self.motions.size(server));
-            let below = self.layout.seats[position].moved(0.0, radius + 0.5 * sizes.text);
-            brush.badge(below, text, kind.colour(brush.pen.theme));
+            brush.badge(middle, text, kind.colour(brush.pen.theme));
         }
+    }
+
+    /// A note stands below its disc. In a region, the next disc stands there, so it takes the outer side if that is free.
+    fn place_of_note(&self, position: usize, note: &str) -> Option<Point> {
+        let layout = self.layout;
+        let text = layout.sizes.text;
+        let seat = layout.seats[position];
+        let radius = layout.sizes.radius(self.size_at(position));
+        if layout.regions.is_empty() {
+            return Some(seat.moved(0.0, radius + 0.5 * text));
+        }
+
+        let width = (LETTER_WIDTH * width_in_letters(note) as f64 + 1.2) * text;
+        let middle = seat.moved(layout.side(seat) * (radius + width / 2.0 + 1.0), 0.0);
+        self.is_clear(middle, (width, 1.6 * text), &[])
+            .then_some(middle)
     }
 
     /// A counter gives up its places, and then its lines, rather than leave the stage or its columns.
@@ -194,7 +209,7 @@ impl Frame<'_> {
                 // A lone role keeps its place while its counter comes and goes.
                 let centred = if counter == 1 { 1.0 } else { count };
                 let top = middle.y - line / 2.0 * (centred - 1.0).min(2.0);
-                let top = top.min(layout.size.1 - line * (count - 0.5));
+                let top = top.min(layout.floor_of_label(server.node.id) - line * (count - 0.5));
                 let radius = sizes.radius(self.motions.size(server));
                 (Point::new(seat.x + outwards * radius, top), outwards)
             }
@@ -215,7 +230,8 @@ impl Frame<'_> {
         };
 
         // Near the top of a crowded ring, the next disc stands where the counter would. The label then moves up.
-        let is_high = place == LabelPlace::Beside && seat.y < layout.centre.y;
+        let is_high =
+            place == LabelPlace::Beside && seat.y < layout.centre.y && layout.regions.is_empty();
         let covers_disc = |(middle, size): Area| {
             let mut others = layout.seats.iter().filter(|&&other| other != seat);
             others.any(|&other| box_distance(other, middle, size) < sizes.radius(0.0) + 2.0)
@@ -299,7 +315,7 @@ impl Frame<'_> {
         let layout = self.layout;
         let sizes = layout.sizes;
         let width = match layout.label_place(seat) {
-            LabelPlace::Beside => {
+            LabelPlace::Beside if layout.regions.is_empty() => {
                 let edge = if layout.side(seat) < 0.0 {
                     seat.x
                 } else {
@@ -307,7 +323,7 @@ impl Frame<'_> {
                 };
                 edge - sizes.radius(1.0) - 2.0
             }
-            LabelPlace::Above | LabelPlace::Beneath => sizes.label().0,
+            LabelPlace::Beside | LabelPlace::Above | LabelPlace::Beneath => sizes.label().0,
         };
 
         let needed = counter.quorums.needed;
@@ -328,8 +344,8 @@ impl Frame<'_> {
 
         let texts = SceneTexts::new(self.lang);
         let node = &server.node;
-        let draft = self.attention.draft.as_ref();
-        let side = draft.map(|groups| texts.side(side_number(node.id.index(), groups)));
+        let sides = self.attention.draft.as_deref().or(self.splitting_groups());
+        let side = sides.map(|groups| texts.side(side_number(node.id.index(), groups)));
         let fault = node.disk.hangs.then(|| texts.disk().to_owned());
         let lease = server.lease.map(|lease| {
             if lease.share > 0.0 {
@@ -384,8 +400,7 @@ impl ServerLabel {
                 Some((_, LineKind::Follower)) => (&pen.theme.muted, 1.4),
                 _ => (&pen.theme.accent, 1.8),
             };
-            pen.shape(chevron, sizes.text, [(-0.3, -0.1), (0.0, 0.2), (0.3, -0.1)])
-                .stroke(colour, width);
+            Brush { pen, sizes }.chevron(chevron, colour, width);
         }
     }
 

@@ -1,5 +1,8 @@
 //! The places on the stage. The servers sit on a ring with their labels outside it. The lab's client and its proxy sit at the
 //! left, and the client of a lesson below the ring. Messages go straight from disc to disc, unless a third server is in the way.
+//! A cluster with regions has [`region_boxes`] in place of the ring.
+
+mod region_boxes;
 
 use std::cell::OnceCell;
 use std::f64::consts::{PI, TAU};
@@ -9,6 +12,7 @@ use flotilla_app::session::view::{Banks, Scene};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::sim::LegEnd;
 
+pub(super) use self::region_boxes::{RegionBox, RegionMap};
 use super::cast::{ClientCast, STANDS_MAX};
 use super::river::{self, Mouth, Rivers};
 use super::sizes::{ClientLook, Sizes};
@@ -43,6 +47,23 @@ pub(super) struct StageRoom {
     pub scale: Option<f64>,
     /// `false` on a phone, which has the marks and remarks of a free run outside the stage.
     pub has_foot: bool,
+}
+
+impl StageRoom {
+    /// The scale below which the stage does not go.
+    fn least_scale(self) -> f64 {
+        let (width, height) = self.size;
+        (width / LARGEST.0).min(height / LARGEST.1).max(1.0)
+    }
+
+    /// The scales that the stage may have, the best first.
+    fn scales(self) -> impl Iterator<Item = f64> {
+        let least = self.least_scale();
+        let smaller = successors(self.scale, |scale| Some(scale - 0.1));
+        smaller
+            .take_while(move |&scale| scale > least)
+            .chain([least])
+    }
 }
 
 impl From<(f64, f64)> for StageRoom {
@@ -89,6 +110,7 @@ pub(super) struct Layout {
     pub client: Point,
     pub stands: Vec<Stand>,
     pub rivers: Rivers,
+    pub regions: RegionMap,
     /// The distance by which each waiting message, by its number, makes way for other controls.
     pub nudges: Vec<(u64, Point)>,
     /// For each ordered pair, computed on first use.
@@ -110,6 +132,14 @@ impl Layout {
         };
 
         let cast = ClientCast::of(scene, groups, room);
+        let column = cast.column_beside_regions(room);
+        let regions = scene.occupied_regions();
+        if let Some(mut layout) = Self::of_regions(&regions, cast.look, column, above_foot) {
+            layout.size.1 += foot / layout.scale;
+            layout.regions.follow_links(scene, groups);
+            return layout.with_cast(&cast, column);
+        }
+
         let column = cast.column(room, scene.servers.len());
         let mut layout = Self::largest(scene.servers.len(), cast.look, column, above_foot);
         layout.size.1 += foot / layout.scale;
@@ -135,12 +165,9 @@ impl Layout {
             Self { scale, ..layout }
         };
 
-        let own = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
-        let wished = room.scale.map_or(own, |scale| scale.max(own));
-        let smaller = successors(Some(wished), |scale| Some(scale - 0.1));
-        let mut layouts = smaller.take_while(|&scale| scale >= own).map(at_scale);
+        let mut layouts = room.scales().map(at_scale);
         let labelled = layouts.find(|layout| layout.sizes.has_labels || count > FEW_SERVERS);
-        labelled.unwrap_or_else(|| at_scale(own))
+        labelled.unwrap_or_else(|| at_scale(room.least_scale()))
     }
 
     /// Gives each server its seat. The groups do not change the sizes.
@@ -225,6 +252,7 @@ impl Layout {
             client: client.moved(-shift, 0.0),
             stands: Vec::new(),
             rivers: Rivers::default(),
+            regions: RegionMap::default(),
             nudges: Vec::new(),
             routes: vec![OnceCell::new(); position_count(count).pow(2)],
         };
@@ -254,6 +282,7 @@ impl Layout {
             seats,
             stands: self.stands.clone(),
             rivers: self.rivers.clone(),
+            regions: self.regions.clone(),
             nudges: Vec::new(),
             routes: vec![OnceCell::new(); self.routes.len()],
             ..*self
@@ -333,7 +362,9 @@ impl Layout {
     pub fn label_place(&self, seat: Point) -> LabelPlace {
         let count = self.seats.len();
         let level = |seats: usize| self.on_ring(angle(seats as f64 + 0.5, count)).y;
-        if has_labels_beneath(count, self.sizes) && seat.y > level(0) - 1.0 {
+        if !self.regions.is_empty() {
+            LabelPlace::Beside
+        } else if has_labels_beneath(count, self.sizes) && seat.y > level(0) - 1.0 {
             LabelPlace::Beneath
         } else if self.sizes.has_labels_above && seat.y > level(count / 2) + 1.0 {
             LabelPlace::Above
@@ -367,6 +398,16 @@ impl Layout {
         let steepness = (seat.y - self.centre.y) / self.radii.1.max(1.0);
         let aside = self.sizes.radius(0.5) + self.sizes.label().0 / 2.0;
         seat.moved(self.side(seat) * aside, 10.0 * steepness.powi(5))
+    }
+
+    /// The height below which the label of this server does not reach.
+    pub fn floor_of_label(&self, server: NodeId) -> f64 {
+        match self.regions.box_of(server) {
+            Some(its) => {
+                self.seats[self.position_of(server)].y + its.row / 2.0 + 0.4 * self.sizes.text
+            }
+            None => self.size.1,
+        }
     }
 
     /// The room for the four lines of a server that is down or has lost its majority.
@@ -490,7 +531,8 @@ impl Layout {
     /// Bends towards the centre of the ring as little as keeps clear of the servers in between.
     fn bent(&self, from: usize, to: usize) -> Curve {
         if let Some((stand, &seat)) = self.stand(from).zip(self.seats.get(to)) {
-            return self.swerving(stand.middle, seat, to);
+            let across = self.through_line(stand.middle, seat);
+            return across.unwrap_or_else(|| self.swerving(stand.middle, seat, to));
         }
         if self.stand(to).is_some() && from < self.seats.len() {
             return self.curve(to, from).part(1.0, 0.0);
@@ -503,7 +545,9 @@ impl Layout {
 
         let control = |bend| start.towards(end, 0.5).towards(self.centre, bend);
         let curves = BENDS.map(|bend| Curve([start, control(bend), end]));
-        if self.seats.len() > FEW_SERVERS {
+        // The servers in a column of boxes stand too close for a straight link.
+        let is_in_column = !self.regions.is_empty() && start.x == end.x;
+        if self.seats.len() > FEW_SERVERS || is_in_column {
             return curves[2];
         }
 

@@ -1,7 +1,11 @@
 //! Draws the links between the servers. A solid line is a link that works, an arrow works in one direction, and a cut link has a
 //! stub at each end and a badge that names both.
 
-use flotilla_app::session::view::{LinkChoice, LinkWay, Passage, RoleView, SceneLink, SceneServer};
+use std::fmt::Display;
+
+use flotilla_app::session::view::{
+    DrawnLinks, LinkChoice, LinkWay, Passage, RoleView, SceneLink, SceneServer,
+};
 use flotilla_explain::wording::InWords;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::sim::{LegEnd, Probability};
@@ -12,6 +16,7 @@ use super::label::wrapped;
 use super::layout::{Area, Curve, group_of, overlap};
 use super::marks::Brush;
 use super::motion::Mover;
+use super::regions::RegionTexts;
 use super::sizes::LETTER_WIDTH;
 use crate::ui::widgets::pen::{Anchor, Font};
 use crate::ui::widgets::point::Point;
@@ -23,7 +28,7 @@ const STUB: f64 = 20.0;
 /// The parts of its link at which a badge tries to stand, the best first.
 const PLACES: [f64; 9] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73, 0.2, 0.8];
 /// The height of a line of a badge, at text size 1.
-const LINE: f64 = 1.25;
+pub(super) const LINE: f64 = 1.25;
 /// The width of the note on the kind of links that is drawn, in letters. It fits into the corner beside the ring.
 const CHOICE_LETTERS: usize = 15;
 /// More badges than seven servers can have would hide each other.
@@ -68,17 +73,42 @@ impl Frame<'_> {
         draft.is_some_and(|groups| group_of(one.index(), groups) != group_of(other.index(), groups))
     }
 
+    /// Between regions, a line stands for the usual links.
+    fn drawn_links(&self) -> DrawnLinks {
+        let regions = &self.layout.regions;
+        if regions.is_empty() {
+            return self.scene.drawn_links();
+        }
+        DrawnLinks {
+            links: regions.own_links.clone(),
+            choice: None,
+        }
+    }
+
+    /// Marks the whole way from one server to another.
+    pub fn stroke_link(&self, Brush { pen, .. }: Brush, (from, to): (NodeId, NodeId), width: f64) {
+        let stroke = |curve: Curve| _ = pen.curve(curve.0).stroke(&pen.theme.accent, width);
+        match self.region_path(from, to) {
+            Some(path) => path.curves().for_each(stroke),
+            None => stroke(self.server_link(from, to)),
+        }
+    }
+
     pub fn links(&self, brush: Brush) {
         let pen = brush.pen;
-        let drawn = self.scene.drawn_links();
-        if drawn.links.is_empty() {
+        let drawn = self.drawn_links();
+        let is_ring = self.layout.regions.is_empty();
+        if drawn.links.is_empty() && is_ring {
             self.leader_lines(brush);
         }
 
-        if let Some((one, other)) = self.attention.hovered_link.or(self.attention.chosen_link()) {
-            let width = if drawn.links.is_empty() { 2.0 } else { 7.0 };
-            pen.curve(self.server_link(one, other).0)
-                .stroke(&pen.theme.accent, width);
+        if let Some(ends) = self.attention.hovered_link.or(self.attention.chosen_link()) {
+            let width = if drawn.links.is_empty() && is_ring {
+                2.0
+            } else {
+                7.0
+            };
+            self.stroke_link(brush, ends, width);
         }
 
         for link in drawn.links.iter().filter(|link| !self.is_parted(link.ends)) {
@@ -93,25 +123,27 @@ impl Frame<'_> {
             }
         }
 
-        if let Some(choice) = drawn.choice {
-            let texts = LinkTexts::new(self.lang);
-            let words = match choice {
-                LinkChoice::Working => texts.only_working(),
-                LinkChoice::Cut => texts.only_cut(),
-                LinkChoice::Unusual => texts.only_unusual(),
-            };
-            let text = brush.sizes.text;
-            let lines = wrapped(words, CHOICE_LETTERS);
-            for (number, line) in lines.iter().enumerate() {
-                let start = Point::new(0.6 * text, (1.0 + LINE * number as f64) * text);
-                pen.write_at(
-                    Anchor::Start,
-                    line,
-                    start,
-                    Font::Plain(text),
-                    &pen.theme.muted,
-                );
-            }
+        let texts = LinkTexts::new(self.lang);
+        let choice = drawn.choice.map(|choice| match choice {
+            LinkChoice::Working => texts.only_working(),
+            LinkChoice::Cut => texts.only_cut(),
+            LinkChoice::Unusual => texts.only_unusual(),
+        });
+        let omits_regions = is_ring && self.scene.occupied_regions().len() > 1;
+        let omission = omits_regions.then(|| RegionTexts::new(self.lang).no_room());
+
+        let text = brush.sizes.text;
+        let notes = omission.into_iter().chain(choice);
+        let lines = notes.flat_map(|note| wrapped(note, CHOICE_LETTERS));
+        for (number, line) in lines.enumerate() {
+            let start = Point::new(0.6 * text, (1.0 + LINE * number as f64) * text);
+            pen.write_at(
+                Anchor::Start,
+                &line,
+                start,
+                Font::Plain(text),
+                &pen.theme.muted,
+            );
         }
     }
 
@@ -173,7 +205,7 @@ impl Frame<'_> {
             return Vec::new();
         }
 
-        let mut links = self.scene.drawn_links().links;
+        let mut links = self.drawn_links().links;
         links.retain(|link| !self.is_parted(link.ends));
         let (cuts, working): (Vec<_>, Vec<_>) = links.into_iter().partition(SceneLink::is_cut);
 
@@ -233,11 +265,13 @@ impl Frame<'_> {
             Passage::OneWay(..) => self.layout.sizes.arrow_head(),
             Passage::Both | Passage::Neither => 2.0,
         };
+        let mut taken = Vec::from_iter(others.iter().map(|other| other.area));
+        taken.extend(self.line_labels().iter().map(|label| label.area));
         let is_free = |&middle: &Point| {
             self.is_off_discs(middle, size, gap)
-                && others
+                && taken
                     .iter()
-                    .all(|other| overlap(other.area, (middle, size)) == 0.0)
+                    .all(|&area| overlap(area, (middle, size)) == 0.0)
         };
         let lines_under = |&middle: &Point| {
             let foreign = working.iter().filter(|other| other.ends != link.ends);
@@ -312,14 +346,23 @@ impl Brush<'_> {
 
 /// The lines that tell how a link differs from the others, apart from being cut.
 pub(super) fn link_notes(link: &SceneLink, lang: Lang) -> Vec<String> {
+    notes_of_ways(link.ways, [link.ends.0, link.ends.1], lang)
+}
+
+/// The same for the ways from the first end to the second, and back.
+pub(super) fn notes_of_ways(
+    ways: [LinkWay; 2],
+    [one, other]: [impl Display; 2],
+    lang: Lang,
+) -> Vec<String> {
     let texts = LinkTexts::new(lang);
-    let [there, back] = link.ways.map(|way| way_notes(way, texts));
+    let [there, back] = ways.map(|way| way_notes(way, texts));
     if there == back {
         return there;
     }
 
     let mut lines = Vec::new();
-    for ((from, to, _), notes) in link.directions().into_iter().zip([there, back]) {
+    for (from, to, notes) in [(&one, &other, there), (&other, &one, back)] {
         if !notes.is_empty() {
             lines.push(format!("{from} → {to}"));
             lines.extend(notes);

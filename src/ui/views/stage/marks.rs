@@ -432,6 +432,14 @@ impl Brush<'_> {
         }
     }
 
+    /// The sign that words open a menu.
+    pub fn chevron(&self, at: Point, colour: &str, width: f64) {
+        let corners = [(-0.3, -0.1), (0.0, 0.2), (0.3, -0.1)];
+        self.pen
+            .shape(at, self.sizes.text, corners)
+            .stroke(colour, width);
+    }
+
     /// Draws a short text in a capsule.
     pub fn badge(&self, middle: Point, text: &str, colour: &str) {
         let size = self.sizes.text;

@@ -30,6 +30,7 @@ mod player;
 mod poster;
 mod proxy;
 mod rafts;
+mod regions;
 pub(crate) mod ribbon;
 mod river;
 mod server;
@@ -51,7 +52,8 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{ClientView, NodeView, RoleView};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::Verb;
-use flotilla_text::i18n::{labelled, paragraph, say, text};
+use flotilla_simulator::sim::RegionName;
+use flotilla_text::i18n::{labelled, list, paragraph, say, text};
 use frame::{Attention, side_number};
 pub(crate) use gestures::PRESENTED_SERVER;
 use gestures::{Gestures, HeldPointer, server_of};
@@ -60,9 +62,10 @@ pub(crate) use headline::{entry_chip, headline};
 use layout::StageRoom;
 use marks::Brush;
 use player::{
-    MENU_BUTTON, MenuOpener, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip,
-    StandElement,
+    MENU_BUTTON, MenuOpener, Overlay, PlayerInputs, RegionButton, ServerButton, StagePlayer,
+    StageTip, StandElement,
 };
+pub(crate) use regions::RegionTexts;
 use river::Mouth;
 pub(crate) use signs::legend;
 pub(crate) use sizes::Sizes;
@@ -107,6 +110,9 @@ pub(crate) enum Press {
     /// A message, or an operation on its way.
     Flight(Selection, Point),
     Link(NodeId, NodeId, Point),
+    Region(RegionName, Point),
+    /// The line between two regions.
+    Line(RegionName, RegionName, Point),
     /// A press on nothing in particular.
     Ground,
 }
@@ -231,6 +237,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
             <div role="group" aria-label={SceneTexts::new(lang).servers()} {onfocusin}>
                 { for overlay.buttons.iter().map(|server| button(server, server.node.id.index() == stop, props, lang)) }
             </div>
+            <div>{ for overlay.regions.iter().map(|region| region_button(region, props, lang)) }</div>
             <div>{ for overlay.messages.iter().map(|message| message.view(&props.on_press, lang)) }</div>
             <div>
                 { for stands }
@@ -356,6 +363,30 @@ fn menu_opener(
                 aria-haspopup="menu" aria-label={texts.menu(&server.name)}>{ chevron }</button>
         } else if term.is_some() {
             <span {class} {style} data-term={term} />
+        }
+    }
+}
+
+fn region_button(button: &RegionButton, props: &StageCanvasProps, lang: Lang) -> Html {
+    let name = button.region.name;
+    let (middle, width, height) = button.area;
+    let style = place(middle, width, height);
+    let label = labelled(
+        name.as_str(),
+        &list(button.region.servers.iter(), lang),
+        lang,
+    );
+    let onclick = props.on_press.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        Press::Region(name, middle)
+    });
+
+    html! {
+        if props.has_menus && !props.is_cutting() {
+            <button type="button" class="stage-label is-region" {style} aria-haspopup="menu" aria-label={label}
+                aria-description={button.lines.clone()} {onclick} />
+        } else {
+            <span class="stage-label is-region" role="img" {style} aria-label={label} aria-description={button.lines.clone()} />
         }
     }
 }

@@ -182,6 +182,8 @@ impl<'a> Frame<'a> {
         areas.extend(self.counter_areas());
         areas.extend(self.link_badges().iter().map(|badge| badge.area));
         areas.extend(self.setback_area());
+        areas.extend(self.line_labels().iter().map(|label| label.area));
+        areas.extend(layout.regions.boxes.iter().map(|its| self.title_area(its)));
         areas.push((layout.client, layout.sizes.pill()));
         areas
     }

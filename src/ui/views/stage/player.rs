@@ -5,10 +5,11 @@ use std::rc::Rc;
 
 use flotilla_app::session::Session;
 use flotilla_app::session::view::{
-    ClientView, NodeView, RoleView, Scene, SceneClient, SceneServer,
+    ClientView, NodeView, RoleView, Scene, SceneClient, SceneRegion, SceneServer,
 };
 use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, labelled, list, paragraph, say};
+use itertools::join;
 use web_sys::HtmlCanvasElement;
 
 use super::cast::ClientCast;
@@ -18,6 +19,7 @@ use super::layout::{FEW_SERVERS, Layout, StageRoom};
 use super::message_buttons::MessageButton;
 use super::motion::Motions;
 use super::proxy::setback_lines;
+use super::regions::describe;
 use super::river::Mouth;
 use super::sizes::ClientLook;
 use super::stands::{Stand, StandForm, StandOwner};
@@ -74,10 +76,20 @@ pub(super) struct Overlay {
     /// The shared seat's middle, width, height and text.
     pub client: Option<(Point, f64, f64, String)>,
     pub stands: Vec<(StandElement, LabelBox)>,
+    pub regions: Vec<RegionButton>,
     pub timer_note: Option<TimerNote>,
     pub tip: Option<StageTip>,
     pub is_pointing: bool,
     pub is_of_knowledge: bool,
+}
+
+/// The name of a region.
+#[derive(Clone, PartialEq)]
+pub(super) struct RegionButton {
+    pub region: SceneRegion,
+    pub area: LabelBox,
+    /// Its lines, in words for a screen reader.
+    pub lines: String,
 }
 
 #[derive(Clone, PartialEq)]
@@ -170,7 +182,13 @@ impl StagePlayer {
 
         let shape = |scene: &Scene| {
             let servers = NodeSet::from_iter(scene.servers.iter().map(|server| server.node.id));
-            (servers, scene.viewer, scene.hidden, scene.is_free)
+            (
+                servers,
+                scene.occupied_regions(),
+                scene.viewer,
+                scene.hidden,
+                scene.is_free,
+            )
         };
         let before = before.filter(|before| {
             before.setting.room == setting.room && shape(&before.scene) == shape(&scene)
@@ -197,6 +215,7 @@ impl StagePlayer {
         let mut layout =
             layout.unwrap_or_else(|| Layout::of(&scene, setting.room, &groups, &mouths));
         layout.rivers.is_preview = setting.attention.draft.is_some();
+        layout.regions.follow_links(&scene, &groups);
 
         let mut shown = Shown {
             setting: setting.clone(),
@@ -232,6 +251,7 @@ impl StagePlayer {
         match target {
             Some(HitTarget::Server(id) | HitTarget::Label(id)) => attention.hovered = Some(id),
             Some(HitTarget::Link(one, other)) => attention.hovered_link = Some((one, other)),
+            Some(HitTarget::Line(ends)) => attention.hovered_line = Some(ends),
             _ => {}
         }
 
@@ -261,6 +281,7 @@ impl StagePlayer {
                 .filter(|_| layout.sizes.client == ClientLook::TwoLines)
                 .map(|client| shown.client_pill(client)),
             stands: shown.stand_elements(&frame),
+            regions: shown.region_buttons(&frame),
             timer_note: shown.timer_note(),
             tip,
             is_of_knowledge: scene.viewer.is_some(),
@@ -271,7 +292,9 @@ impl StagePlayer {
     fn tip(&self, target: &HitTarget, shown: &Shown, frame: &Frame) -> Option<StageTip> {
         // The way to a resting message leads along its link, whose tip would cover it.
         let has_resting_message = !frame.scene.is_playing && !frame.scene.flights.is_empty();
-        if self.dragged.is_some() || has_resting_message && matches!(target, HitTarget::Link(..)) {
+        if self.dragged.is_some()
+            || has_resting_message && matches!(target, HitTarget::Link(..) | HitTarget::Line(_))
+        {
             return None;
         }
 
@@ -295,8 +318,13 @@ impl StagePlayer {
         let frame = shown.frame(&shown.layout, &self.motions, attention);
         match frame.target(point.times(1.0 / scale), reach / scale)? {
             HitTarget::Flight(flight, at) => Some(HitTarget::Flight(flight, at.times(scale))),
-            HitTarget::Link(..) if attention.draft.is_some() => None,
-            HitTarget::Link(..) | HitTarget::Label(_) if shown.scene.is_figure => None,
+            HitTarget::Link(..) | HitTarget::Line(_) if attention.draft.is_some() => None,
+            HitTarget::Line(_) if attention.link_ends.is_some() => None,
+            HitTarget::Link(..) | HitTarget::Line(_) | HitTarget::Label(_)
+                if shown.scene.is_figure =>
+            {
+                None
+            }
             target => Some(target),
         }
     }
@@ -331,7 +359,9 @@ impl Layout {
             self.side(seat)
         };
         // In the lower half it stands below the disc, away from the neighbour.
-        let down = if seat.y > self.centre.y + 1.0 {
+        let down = if !self.regions.is_empty() {
+            0.0
+        } else if seat.y > self.centre.y + 1.0 {
             1.0
         } else {
             -1.0
@@ -460,10 +490,33 @@ impl Shown {
         stands.collect()
     }
 
+    fn region_buttons(&self, frame: &Frame) -> Vec<RegionButton> {
+        let Layout { regions, scale, .. } = &self.layout;
+        let lang = self.setting.lang;
+        let buttons = regions.boxes.iter().map(|its| {
+            let (middle, (width, height)) = frame.title_area(its);
+            let lines = regions
+                .lines
+                .iter()
+                .filter(|line| line.ends.contains(&its.region));
+            RegionButton {
+                region: its.region,
+                area: (
+                    middle.times(*scale),
+                    width * scale,
+                    (height * scale).max(MENU_BUTTON),
+                ),
+                lines: join(lines.map(|line| describe(line, lang)), "; "),
+            }
+        });
+        buttons.collect()
+    }
+
     fn timer_note(&self) -> Option<TimerNote> {
         let servers = &self.scene.servers;
         let has_timers = servers.iter().any(|server| server.timer.is_some());
-        if !self.scene.is_untouched || !has_timers || self.groups.len() > 1 {
+        let has_room = self.groups.len() <= 1 && self.scene.regions.is_empty();
+        if !self.scene.is_untouched || !has_timers || !has_room {
             return None;
         }
 

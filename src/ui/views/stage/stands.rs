@@ -17,6 +17,10 @@ const DISTANCES: u32 = 12;
 /// The search for the seat tries so many columns and rows in the left third of the stage. It spares the upper
 /// quarter, where a note or a button may stand.
 const SEAT_GRID: (u32, u32) = (13, 32);
+/// The search in a region tries so many columns and rows, in its box and around it.
+const REGION_GRID: (u32, u32) = (16, 20);
+/// The cost of a stand whose middle lies outside its region, at text size 1. A card without its belief is better.
+const OUTSIDE_REGION: f64 = StandForm::Letter.cost();
 /// The gap between the proxy and a client beside it or below it, at text size 1.
 const PROXY_GAPS: (f64, f64) = (5.0, 2.4);
 /// The proxy's line to a server needs this length at text size 1. Each pixel that it lacks has that cost.
@@ -166,6 +170,32 @@ impl Layout {
 
         let stand = cheapest(stands, |stand| water_in(stand, &self.rivers));
         self.stands.push(stand);
+    }
+
+    /// Finds a stand in the box of the server's region, or without a server in the first box.
+    pub fn stand_in_region(&mut self, owner: StandOwner, server: Option<NodeId>) {
+        let its = server.and_then(|server| self.regions.box_of(server));
+        let Some(&its) = its.or(self.regions.boxes.first()) else {
+            return;
+        };
+        let text = self.sizes.text;
+        let (middle, (width, height)) = its.area;
+
+        let grid = iproduct!(0..=REGION_GRID.0, 0..=REGION_GRID.1).map(|(column, row)| {
+            let across = f64::from(column) / f64::from(REGION_GRID.0) - 0.5;
+            let down = f64::from(row) / f64::from(REGION_GRID.1) - 0.5;
+            middle.moved(across * width, down * (height + 4.0 * text))
+        });
+        let mut stands = Vec::new();
+        for (place, &form) in iproduct!(grid.chain([its.client]), owner.forms(true)) {
+            let stand = self.within_stage(Stand::new(owner, place, form, self.sizes));
+            let is_outside = box_distance(stand.middle, middle, (width, height)) > 0.0;
+            let cost = stand.middle.distance(its.client)
+                + text * OUTSIDE_REGION * f64::from(is_outside)
+                + self.cost_anywhere(&stand);
+            stands.push((cost, stand));
+        }
+        self.stands.push(cheapest(stands, |_| 0.0));
     }
 
     /// A client stands on the proxy's bank, with room for a request between them: at its left if the stage `is_wide`, and else
@@ -336,7 +366,12 @@ impl Layout {
             if sizes.has_labels {
                 // The count of a leader is wider than its label.
                 let (middle, size) = self.longest_label(seat);
-                covered += stand.overlap(middle, (size.0 + 5.0 * gap, size.1 + gap));
+                let room = if self.regions.is_empty() {
+                    (middle, (size.0 + 5.0 * gap, size.1 + gap))
+                } else {
+                    (self.label(seat), sizes.label())
+                };
+                covered += stand.overlap(room.0, room.1);
             }
             // A phone has no such buttons.
             if !sizes.has_labels && gap > 0.0 {
@@ -345,6 +380,10 @@ impl Layout {
                     .times(1.0 / self.scale);
                 covered += stand.overlap(menu, (MENU_BUTTON, MENU_BUTTON));
             }
+        }
+
+        for its in &self.regions.boxes {
+            covered += stand.overlap(its.title.0, its.title.1);
         }
 
         let others = self

@@ -1,8 +1,8 @@
 //! Finds the thing under the pointer, and the sentence that explains it.
 
-use flotilla_app::session::view::{FlightContent, FlightView, RoleView};
+use flotilla_app::session::view::{FlightContent, FlightView, RegionLine, RoleView};
 use flotilla_raft::NodeId;
-use flotilla_simulator::sim::LegEnd;
+use flotilla_simulator::sim::{LegEnd, RegionName};
 use flotilla_text::i18n::{labelled, say};
 
 use super::flights::DETAILED_FLIGHTS_MAX;
@@ -10,6 +10,7 @@ use super::frame::Frame;
 use super::layout::box_distance;
 use super::links::link_notes;
 use super::proxy::ProxyTexts;
+use super::regions::describe;
 use super::signs::LegendSign;
 use super::texts::SceneTexts;
 use crate::ui::widgets::point::Point;
@@ -28,6 +29,8 @@ pub(super) enum HitTarget {
     Flight(Box<FlightView>, Point),
     /// The server with the lower number comes first.
     Link(NodeId, NodeId),
+    /// The line between two regions.
+    Line([RegionName; 2]),
     /// A mark that only explains itself.
     Sign(LegendSign),
 }
@@ -162,7 +165,7 @@ impl Frame<'_> {
             .clone()
             .flat_map(|one| ids.clone().map(move |other| (one, other)));
         let links = pairs
-            .filter(|(one, other)| one < other)
+            .filter(|&(one, other)| one < other && self.region_path(one, other).is_none())
             .map(|(one, other)| {
                 let link = self.link(LegEnd::Node(one), LegEnd::Node(other));
                 (
@@ -170,7 +173,23 @@ impl Frame<'_> {
                     HitTarget::Link(one, other),
                 )
             });
-        nearest(links, reach)
+        nearest(links.chain(self.distances_to_lines(point)), reach)
+    }
+
+    fn distances_to_lines(&self, point: Point) -> Vec<(f64, HitTarget)> {
+        let target = |line: &RegionLine| HitTarget::Line(line.ends.map(|end| end.name));
+        let mut distances = Vec::new();
+        for label in self.line_labels() {
+            distances.push((
+                box_distance(point, label.area.0, label.area.1),
+                target(&label.line),
+            ));
+        }
+        for line in &self.layout.regions.lines {
+            let nearest = self.line_curve(line).map(|curve| curve.nearest(point));
+            distances.extend(nearest.map(|nearest| (nearest.distance(point), target(line))));
+        }
+        distances
     }
 
     pub fn explain(&self, target: &HitTarget) -> Option<String> {
@@ -221,6 +240,13 @@ impl Frame<'_> {
                 }
             },
             HitTarget::Link(..) if self.attention.link_ends.is_some() => return None,
+            &HitTarget::Line(names) => {
+                let mut lines = self.layout.regions.lines.iter();
+                describe(
+                    lines.find(|line| line.ends.map(|end| end.name) == names)?,
+                    lang,
+                )
+            }
             &HitTarget::Link(one, other) => {
                 let name = texts.link(one, other);
                 let mut links = self.scene.links.iter();

@@ -5,7 +5,6 @@ use flotilla_app::note::Arrival;
 use flotilla_app::screen::{RunTools, Sheet};
 use flotilla_app::session::view::View;
 use flotilla_app::storage::Preference;
-use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::settings::SettingsSubject;
 use flotilla_text::i18n::catalogue;
 use yew::prelude::*;
@@ -61,7 +60,7 @@ pub(crate) struct Arrangement {
     pub(crate) set_cut: UseStateSetter<Option<Grouping>>,
     pub(crate) on_cut: Callback<Grouping>,
     on_sheet: Callback<Option<Sheet>>,
-    pub(crate) on_conditions: Callback<(NodeId, NodeId)>,
+    pub(crate) on_conditions: Callback<Sheet>,
     /// Opens *Settings* at this section, and moves the focus there.
     pub(crate) on_settings: Callback<SettingsSubject>,
     pub(crate) details: DetailsControls,
@@ -148,9 +147,7 @@ pub(super) fn use_arrangement(app: &AppHandle, view: &View) -> Arrangement {
         cut: groups,
         set_cut: cut.setter(),
         on_cut,
-        on_conditions: use_callback(app.clone(), |(one, other), app| {
-            app.send(Msg::Sheet(Some(Sheet::Link(one, other))));
-        }),
+        on_conditions: use_callback(app.clone(), |sheet, app| app.send(Msg::Sheet(Some(sheet)))),
         on_settings: use_callback(app.clone(), |subject, app| {
             app.send(Msg::OpenSettings(Some(subject)));
             focus_new(section_id(subject));

@@ -93,7 +93,7 @@ fn use_until_expired(remark: Option<ByAddress<Remark>>) -> Option<ByAddress<Rema
                 Remark::LeftAlone
                     | Remark::WaitsForPlay
                     | Remark::StillPaused
-                    | Remark::WorkOfProxy
+                    | Remark::StartedAt(_)
             )
         });
         let interval = passing.map(|remark| {
@@ -150,7 +150,7 @@ fn offers(
             offer(texts.redo_nothing(), Act::Redo, on_act)
         }
         Remark::NewRun | Remark::NewRunOfEquals(_) => offer(texts.last_run(), Act::LastRun, on_act),
-        Remark::NewRunWithout(_) | Remark::WorkOfProxy if props.has_last => {
+        Remark::NewRunWithout(_) | Remark::StartedAt(_) if props.has_last => {
             offer(texts.last_run(), Act::LastRun, on_act)
         }
         _ => Html::default(),

@@ -1,7 +1,6 @@
 //! The texts of the transport bar and of the remarks under the headline.
 
 use flotilla_app::session::view::{Remark, UndoTarget};
-use flotilla_app::settings::StartingPoint;
 use flotilla_explain::wording::Rounded;
 use flotilla_simulator::scenario::{Failure, Step, Verb};
 use flotilla_simulator::sim::kv::Operation;
@@ -199,9 +198,7 @@ impl TransportTexts {
                 let also = self.also_without(&mark_names(dropped, self.lang()));
                 paragraph([self.new_run_of_equals(), &also], self.lang())
             }
-            Remark::WorkOfProxy => SettingsTexts::new(self.lang())
-                .about(StartingPoint::Three)
-                .to_owned(),
+            Remark::StartedAt(point) => SettingsTexts::new(self.lang()).about(*point).to_owned(),
             Remark::Impossible(obstacle) => obstacle.say(self.lang()),
             Remark::Failed(failures) => self.failures(failures, Self::failed),
             Remark::Unmet(failures) => self.failures(failures, Self::unmet),

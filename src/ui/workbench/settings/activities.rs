@@ -118,6 +118,7 @@ impl ActivitySettings {
                 keys: self.keys,
                 writes: self.writes,
                 until,
+                region: None,
             }),
             Activity::Chaos => Verb::Chaos {
                 until,

@@ -43,6 +43,7 @@ catalogue! {
         loss(percent: Decimal): "{percent} % of messages lost";
         duplication(percent: Decimal): "{percent} % of messages duplicated";
         latency(range: SpanRange): "latency {range}";
+        latency_in_regions(range: SpanRange): "inside a region: {range}";
         no_reordering: "messages stay in order";
         follower_reads: "reads from followers";
         auto_retry: "automatic retries";
@@ -81,6 +82,7 @@ impl EffectTexts {
             InEffect::Loss(share) => self.loss(Decimal(percent(share))),
             InEffect::Duplication(share) => self.duplication(Decimal(percent(share))),
             InEffect::Latency(range) => self.latency(range),
+            InEffect::LatencyInRegions(range) => self.latency_in_regions(range),
             InEffect::NoReordering => self.no_reordering().to_owned(),
             InEffect::FollowerReads => self.follower_reads().to_owned(),
             InEffect::AutoRetry => self.auto_retry().to_owned(),

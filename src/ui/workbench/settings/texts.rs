@@ -59,11 +59,12 @@ catalogue! {
 }
 
 catalogue! {
-    /// The three share one line. Keep them short.
+    /// These share two lines. Keep them short.
     pub(crate) fn SettingsTexts::point(StartingPoint) {
         Defaults: "Defaults";
         Three: "3 servers and a proxy";
         FigureTwo: "Figure 2 only";
+        Regions: "Three regions";
     }
 }
 
@@ -72,6 +73,7 @@ catalogue! {
         Defaults: "Starts five servers with the usual settings and Raft's own rules.";
         Three: "The proxy finds the leader, retries by itself, and reads from followers.";
         FigureTwo: "Starts the basic Raft of the paper: without no-op entries, without skipping a term after a rejection, and with reads through the log.";
+        Regions: "Five servers in three regions, with etcd's timers. The latencies are examples, and one way.";
     }
 }
 

@@ -644,7 +644,9 @@ impl SessionState {
     }
 
     fn start_with(&mut self, mut settings: ClusterSettings) {
-        let clients = std::mem::take(&mut settings.config.distances);
+        let has_placed_clients = settings.config.placed_clients().next().is_some();
+        settings.config.distances.clear();
+        settings.config.client_regions.clear();
         let servers = std::mem::take(&mut settings.config.start);
         let point = StartingPoint::of(&settings);
         let mut dropped = InEffect::all(self.shown.playback.run().world());
@@ -658,12 +660,12 @@ impl SessionState {
         self.put(self.open_run(run), has_begun);
         self.shown.play();
 
-        if !clients.is_empty() || !servers.is_empty() {
+        if has_placed_clients || !servers.is_empty() {
             self.shown.playback.say(Remark::NewRunOfEquals(dropped));
         } else if !dropped.is_empty() {
             self.shown.playback.say(Remark::NewRunWithout(dropped));
-        } else if point == Some(StartingPoint::Three) {
-            self.shown.playback.say(Remark::WorkOfProxy);
+        } else if let Some(point @ (StartingPoint::Three | StartingPoint::Regions)) = point {
+            self.shown.playback.say(Remark::StartedAt(point));
         }
     }
 

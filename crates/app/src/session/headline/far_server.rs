@@ -1,11 +1,11 @@
-//! Tells a step that changes many links of one server. Each link is an event, so the narrator would name only the last.
+//! Tells a step that changes many links of one server or region. Each link is an event, so the narrator would name only the last.
 
 use flotilla_explain::Run;
 use flotilla_explain::narration::Narration;
 use flotilla_explain::wording::Several;
 use flotilla_raft::{NodeId, NodeSet, Span};
-use flotilla_simulator::scenario::{Links, Selector, Verb};
-use flotilla_simulator::sim::Server;
+use flotilla_simulator::scenario::{Links, NodeWord, Selector, Verb};
+use flotilla_simulator::sim::{RegionName, Server, SpanRange};
 use flotilla_text::i18n::catalogue;
 
 use crate::in_effect::{FAR, InEffect, move_far_away};
@@ -14,6 +14,8 @@ catalogue! {
     pub(crate) enum DistanceNews {
         Far(server: NodeId, latency: Span): "{server} is far away: each new message between it and another server takes {latency}.";
         Back(server: NodeId, others: Several): "The links between {server} and {others} use the network's settings.";
+        Between(one: RegionName, other: RegionName, latency: SpanRange): "Each new message between {one} and {other} takes {latency}.";
+        OtherConditions(one: RegionName, other: RegionName): "The links between {one} and {other} have new conditions.";
     }
 }
 
@@ -22,7 +24,7 @@ impl DistanceNews {
     pub(crate) fn of(headline: &Narration, run: &Run) -> Option<Self> {
         let step = run.script().steps.get(run.steps_taken().checked_sub(1)?)?;
         let Verb::Link {
-            links: Links::Between(subject, _),
+            links: Links::Between(subject, others),
             change,
         } = &step.verb
         else {
@@ -33,6 +35,19 @@ impl DistanceNews {
         }
 
         let world = run.world();
+        if let ([NodeWord::Region(one)], [NodeWord::Region(other)]) =
+            (&subject.0[..], &others.0[..])
+        {
+            let latency = match change {
+                Some(change) => change.latency,
+                None => world.config().regions.latency(*one, *other),
+            };
+            return Some(match latency {
+                Some(latency) => Self::Between(*one, *other, latency),
+                None => Self::OtherConditions(*one, *other),
+            });
+        }
+
         let all = world.servers().iter().map(Server::id);
         let server = all.clone().find(|&id| *subject == Selector::from(id))?;
         if step.verb == move_far_away(server) {

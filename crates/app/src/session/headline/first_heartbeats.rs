@@ -1,6 +1,7 @@
 //! Slows the first rounds of heartbeats in a calm lab, so that their name can be read.
 
-use flotilla_raft::{MessageKind, Time};
+use flotilla_raft::{MessageKind, Span, Time};
+use flotilla_simulator::sim::SpanRange;
 
 use crate::session::playback::Playback;
 
@@ -38,8 +39,14 @@ impl FirstHeartbeats {
 
         let moving = world.flights().filter(|flight| !flight.is_held());
         let latencies = moving.map(|flight| flight.arrives().since(flight.sent()));
+        // The heartbeats between regions set the pace.
+        let least = world
+            .config()
+            .regions
+            .nearest()
+            .map_or(Span::ZERO, SpanRange::low);
         match latencies.filter(|latency| latency.0 > 0).min() {
-            Some(latency) => from + latency.0 as f64 * wall / FLIGHT_SECONDS,
+            Some(latency) => from + latency.max(least).0 as f64 * wall / FLIGHT_SECONDS,
             None => f64::INFINITY,
         }
     }

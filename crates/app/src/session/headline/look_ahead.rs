@@ -204,7 +204,7 @@ fn lead(world: &World) -> Span {
     let legs = world.legs().map(|leg| leg.arrives.since(leg.sent));
     let longest = messages
         .chain(legs)
-        .fold(world.network().latency.high(), Span::max);
+        .fold(world.slowest_latency().high(), Span::max);
     (world.config().raft.heartbeat + longest * 4).max(LEAD_MIN)
 }
 
@@ -217,7 +217,7 @@ fn is_outdated_soon(run: &Run) -> bool {
     let until = if tells_wait {
         told.at + lead(run.world())
     } else {
-        told.at + run.world().network().latency.high()
+        told.at + run.world().slowest_latency().high()
     };
     let outlasts_instant = matches!(told.question, Some(WhyQuestion::Append(_)))
         || matches!(

@@ -50,6 +50,8 @@ pub(crate) fn renew(shown: &mut Rc<[LogView]>, run: &Run, told: ToldCounter) {
         members_at_start: members_at_start(server, world),
         progress: progress(world, server),
         copies: copies(world, server, told),
+        region: world.config().regions.of(server.id()),
+        confirmation: facts::Confirmation::of(server.id(), world, witness),
         awaited: is_calm.then(|| awaited(world, server)).flatten(),
     }));
     if logs
@@ -88,7 +90,17 @@ fn fingerprint(view: &LogView) -> impl PartialEq {
         view.keeps_vote,
     );
     let conflicts = (&view.differing, &view.conflicting, view.first_overwritten);
-    (view.id, role, ends, marks, states, conflicts, replication)
+    (
+        view.id,
+        view.region,
+        view.confirmation,
+        role,
+        ends,
+        marks,
+        states,
+        conflicts,
+        replication,
+    )
 }
 
 /// A paused leader could still reach the others. Once they have a later leader, they would refuse it.

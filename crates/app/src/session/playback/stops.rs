@@ -59,12 +59,12 @@ impl StopSource {
         if let Self::Captions(captions) = self {
             return advance_under_caption(captions, from, wall);
         }
-        let latency = run
-            .world()
-            .network()
-            .latency
-            .high()
-            .max(Span::from_millis(1));
+        let world = run.world();
+        let arriving = world.flights().find(|flight| flight.ends_at() == end);
+        let link = arriving.map_or(world.network(), |flight| {
+            world.usual_link(flight.message().from, flight.message().to)
+        });
+        let latency = link.latency.high().max(Span::from_millis(1));
         let way = latency.as_micros() as f64;
         let wait = (end.0 as f64 - from - way).max(0.0);
         from + (way / HOP_SECONDS + HURRY * wait) * wall

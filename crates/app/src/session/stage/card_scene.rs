@@ -2,7 +2,7 @@
 
 use flotilla_raft::{Configuration, NodeId, NodeSet, Term};
 use flotilla_simulator::scenario::lesson::SketchedServer;
-use flotilla_simulator::sim::{ClockRate, NetworkChange};
+use flotilla_simulator::sim::{ClockRate, NetworkChange, Regions};
 
 use crate::session::decision::Deciding;
 use crate::session::lesson_card::marks_conflicts;
@@ -30,12 +30,14 @@ pub(crate) fn keep_answer_out_of_logs(view: &mut View, playback: &Playback, deci
 
 impl Scene {
     /// Lessons arrange their runs with slow links and fast clocks. Their texts name those that matter. The clock of a
-    /// lease always matters.
+    /// lease always matters, and so do the links of regions, whose lines state their latency.
     pub(crate) fn remove_rigging(&mut self) {
-        for way in self.links.iter_mut().flat_map(|link| &mut link.ways) {
-            way.conditions = NetworkChange::default();
+        if self.regions.is_empty() {
+            for way in self.links.iter_mut().flat_map(|link| &mut link.ways) {
+                way.conditions = NetworkChange::default();
+            }
+            self.links.retain(SceneLink::is_unusual);
         }
-        self.links.retain(SceneLink::is_unusual);
 
         for server in &mut self.servers {
             if server.lease.is_none() {
@@ -63,6 +65,7 @@ impl Scene {
         self.members = Configuration::new(all);
         self.groups = vec![all];
         self.links.clear();
+        self.regions = Regions::default();
         self.flights.clear();
         self.lost.clear();
     }

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_simulator::scenario::lesson::PictureParts;
-use flotilla_simulator::sim::ClockRate;
+use flotilla_simulator::sim::{ClockRate, Regions};
 
 use crate::by_address::ByAddress;
 use crate::session::playback::Playback;
@@ -40,6 +40,7 @@ pub(crate) fn known_scene(knowledge: &Knowledge, playback: &Playback) -> Scene {
         last_index: knowledge.log.last_index().0,
         members: knowledge.members,
         links: Vec::new(),
+        regions: Regions::default(),
         flights: Vec::new(),
         lost: Vec::new(),
         arrived: None,

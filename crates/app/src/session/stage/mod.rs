@@ -298,6 +298,7 @@ impl Scene {
             last_index,
             members: world.configuration(),
             links: SceneLink::unusual(&groups, world),
+            regions: world.config().regions.clone(),
             flights: flights::all(world),
             lost: Vec::new(),
             client: Some(client(run, placed)),

@@ -23,7 +23,7 @@ pub struct LinkWay {
     pub is_blocked: bool,
     /// Present if it is intermittent.
     pub period: Option<Span>,
-    /// The conditions in which it differs from the network.
+    /// The conditions in which it differs from the network, or from the latency between its regions.
     pub conditions: NetworkChange,
 }
 
@@ -58,7 +58,10 @@ impl LinkWay {
         Self {
             is_blocked: !world.delivers(from, to),
             period: world.intermittence(from, to).map(|state| state.period),
-            conditions: crate::settings::network_change(world.network(), world.link(from, to)),
+            conditions: crate::settings::network_change(
+                world.usual_link(from, to),
+                world.link(from, to),
+            ),
         }
     }
 }
@@ -98,6 +101,16 @@ impl SceneLink {
             [false, true] => Passage::OneWay(one, other),
             [true, false] => Passage::OneWay(other, one),
             [true, true] => Passage::Neither,
+        }
+    }
+
+    /// The direction that leaves these servers, and the other one.
+    pub(super) const fn ways_from(&self, senders: NodeSet) -> [LinkWay; 2] {
+        let [there, back] = self.ways;
+        if senders.contains(self.ends.0) {
+            [there, back]
+        } else {
+            [back, there]
         }
     }
 

@@ -21,6 +21,7 @@ mod log_table;
 mod metrics;
 mod opening;
 mod proxy;
+mod regions;
 mod run;
 mod scene;
 mod sentence_entries;
@@ -47,6 +48,7 @@ pub use evidence::{Evidence, repeated_logs};
 pub use flight::{FlightContent, FlightView, LostFlight};
 use flotilla_explain::answer::Reasoning;
 use flotilla_explain::facts::ClientKnowledge;
+use flotilla_explain::facts::Confirmation;
 use flotilla_explain::narration::Narration;
 use flotilla_explain::state::OperationWait;
 use flotilla_explain::{Explained, Run};
@@ -57,6 +59,7 @@ use flotilla_raft::{
 use flotilla_simulator::check::{Linearizability, Violation};
 use flotilla_simulator::scenario::lesson::Variable;
 pub use flotilla_simulator::sim::EventKind;
+use flotilla_simulator::sim::RegionName;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{ClockRate, NetworkChange, OperationRecord, Server, SpanRange};
 use flotilla_timeline::inspect::{self, EventTime, Inspection, MessageFate, Milestones};
@@ -68,6 +71,7 @@ pub use log_table::{ColumnKind, FeaturedEntries, RowTerms, SLIVERS_MAX, TableCol
 pub use metrics::{LeaderPeriod, MetricsView};
 pub use opening::Opening;
 pub use proxy::{ProxyActivity, SceneProxy};
+pub use regions::{RegionLine, SceneRegion};
 pub use run::{RunId, RunView};
 pub use scene::{
     CHIPS_MAX, Chip, Label, NewestOperation, Scene, SceneClient, SceneLease, SceneServer,
@@ -271,6 +275,8 @@ pub struct LogView {
     pub progress: Vec<ProgressView>,
     /// For a leader, while its newest entry is not committed, or while the headline tells a commit.
     pub copies: Option<Copies>,
+    pub region: Option<RegionName>,
+    pub confirmation: Option<Confirmation>,
     /// The indices of the entries that are on their way to the end of this log, and the term of their sender.
     pub awaited: Option<(Range<u64>, Term)>,
 }

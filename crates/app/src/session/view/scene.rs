@@ -8,7 +8,7 @@ use flotilla_decision::DecisionMark;
 use flotilla_explain::wording::InWords;
 use flotilla_raft::{AppendResult, Configuration, LogIndex, NodeId, NodeSet, Span, Term, Time};
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
-use flotilla_simulator::sim::{LegEnd, Server, Unwritten};
+use flotilla_simulator::sim::{LegEnd, Regions, Server, Unwritten};
 use flotilla_text::i18n::{Lang, Placeholder, list_with_and};
 pub use label::Label;
 
@@ -59,6 +59,7 @@ pub struct Scene {
     pub groups: Vec<NodeSet>,
     /// The links within a group that are blocked, are intermittent, or have conditions of their own.
     pub links: Vec<SceneLink>,
+    pub regions: Regions,
     pub flights: Vec<FlightView>,
     pub lost: Vec<LostFlight>,
     /// The message that has caused the headline's event. It rests beside its receiver while time stands there.

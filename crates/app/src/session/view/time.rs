@@ -10,6 +10,7 @@ use flotilla_timeline::BranchId;
 
 use crate::by_address::ByAddress;
 use crate::in_effect::InEffect;
+use crate::settings::StartingPoint;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct TimeView {
@@ -135,8 +136,8 @@ pub enum Remark {
     NewRunWithout(Vec<InEffect>),
     /// It also lacks the previous run's settings for single clients or servers.
     NewRunOfEquals(Vec<InEffect>),
-    /// A new run has begun in which the clients retry by themselves, and read from followers.
-    WorkOfProxy,
+    /// A new run has begun from a starting point that needs a word of explanation.
+    StartedAt(StartingPoint),
     /// A key has asked for an action that is impossible now.
     Impossible(Obstacle),
     /// A step of the saved run was impossible. This and the next have all failures so far.

@@ -76,6 +76,21 @@ const CLIENTS: &str = "client = [
     { name = 'c3', latency.S1 = '1ms' },
 ]";
 
+/// A cluster with fewer servers leaves some regions empty. S6 and S7 join the smallest.
+const REGIONS: &str = "region = [
+    { name = 'A', nodes = ['S1', 'S4'], latency = { B = '<3ms|35ms|20ms..30ms>', C = '<10ms|42ms|0ms..60ms>' } },
+    { name = 'B', nodes = ['S2', 'S5'], latency = { C = '<5ms|65ms>' } },
+    { name = 'C', nodes = ['S3'] },
+]";
+
+const REGION_VERBS: &[&str] = &[
+    "<crash|restart|pause|resume|isolate> = '<A|B|C>'",
+    "partition = ['A', ['B'<|, 'C'>]]",
+    "<cut|heal> = { between = ['A', '<B|C>'] }",
+    "link = { from = '<A|B>', to = 'C', <latency = '0ms..200ms'|reset = true> }",
+    "load = { clients = 2, rate = 20, keys = 2, region = '<B|C>' }",
+];
+
 const MEMBERSHIP_VERBS: &[&str] = &[
     "add = '<$A|$D|S6|S7>'",
     "add_learner = '<$V|S6|S7>'",
@@ -138,7 +153,8 @@ const REPAIRS: &[&str] = &[
 /// Returns the run shortly after its faults have ended.
 pub fn random_run(random: &mut Random, seed: u64) -> Run {
     let has_late_attempts = random.below(6) == 0;
-    let config = config(random, has_late_attempts);
+    let has_regions = seed % 5 == 2;
+    let config = config(random, has_late_attempts, has_regions);
     let mut run = Run::new(Arc::new(Scenario::live(config, seed)), seed);
     wait(&mut run, pick(random, &[0, 400, 400]));
     if has_late_attempts {
@@ -158,6 +174,9 @@ pub fn random_run(random: &mut Random, seed: u64) -> Run {
     if seed % 3 == 1 {
         groups.push(subset(random, LAB_CLIENT_VERBS, 80));
     }
+    if has_regions {
+        groups.push(subset(random, REGION_VERBS, 80));
+    }
     groups.retain(|group| !group.is_empty());
     let groups = Vec::from_iter(groups.iter().map(Vec::as_slice));
 
@@ -174,8 +193,9 @@ pub fn random_run(random: &mut Random, seed: u64) -> Run {
     run
 }
 
-fn config(random: &mut Random, has_late_attempts: bool) -> Config {
+fn config(random: &mut Random, has_late_attempts: bool, has_regions: bool) -> Config {
     let mut lines = vec!["title = 'T'", "nodes = <1|2|3|3|3|4|5|5>", CLIENTS];
+    lines.extend(has_regions.then_some(REGIONS));
     let percent = pick(random, &[15, 35, 60]);
     lines.extend(subset(random, SETTINGS, percent));
     if has_late_attempts {

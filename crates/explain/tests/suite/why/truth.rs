@@ -79,6 +79,9 @@ fn every_kind_of_sentence_occurs_and_is_true() {
     for lab in (0..seeds / 6).map(runs::lab) {
         runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::FREE_LAB_VERBS);
     }
+    for lab in (0..seeds / 10).map(runs::lab_with_regions) {
+        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), USUAL_VERBS);
+    }
     for lab in (0..seeds / 12).map(runs::lab_with_proxy) {
         runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::PROXY_VERBS);
     }

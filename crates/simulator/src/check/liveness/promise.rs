@@ -163,7 +163,11 @@ fn must_be_timely(world: &World, needed: NodeSet) -> Result<(), LivenessExemptio
 
     // The times that matter to a client.
     let proxy = world.proxy();
-    let answer = (proxy.latency.high() + one_way) * 2;
+    let regions = world.config().regions.all().iter();
+    let ways = regions
+        .flat_map(|region| &region.latencies)
+        .map(|latency| latency.high());
+    let answer = (ways.fold(proxy.latency.high(), Span::max) + one_way) * 2;
     let elected = slowest.true_span(low);
     let session = fastest.true_span(world.config().clients.session_timeout);
 

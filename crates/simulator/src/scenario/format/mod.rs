@@ -8,14 +8,14 @@
 //! | --- | --- |
 //! | `reader` | single values: numbers, words, durations, tables with known keys |
 //! | `nodes` | nodes, by name or by role |
-//! | `config`, `start`, `node_settings`, `clients` | the cluster and its settings, the state it starts in, its clients |
+//! | `config`, `start`, `node_settings`, `regions`, `clients` | the cluster and its settings, the state it starts in, its regions and clients |
 //! | `steps`, `verbs`, `expect` | the script and its expectations |
 //! | `lecture` | several scenarios in one file, with their stops |
 //! | `figure` | a scenario with captions and a switch |
 //! | `lesson`, `card_picture` | the cards of a lesson |
 //! | `nesting`, `not_toml`, `lookalike`, `words` | explanations of mistakes |
 //! | `raw` | tables as they were written, to change and to write again |
-//! | `write`, `values` | writing; `config`, `node_settings`, `clients` and `verbs` also write what they read |
+//! | `write`, `values` | writing; `config`, `node_settings`, `regions`, `clients` and `verbs` also write what they read |
 
 mod argument;
 mod card_picture;
@@ -36,6 +36,7 @@ mod nodes;
 mod not_toml;
 mod raw;
 mod reader;
+mod regions;
 mod start;
 mod steps;
 mod values;
@@ -66,7 +67,7 @@ pub use verbs::{VerbKey, verb_name};
 pub use write::write;
 
 use super::script::{Expectation, Scenario, Step, Stretch, Verb};
-use crate::sim::Config;
+use crate::sim::{Config, Regions};
 
 pub const MAX_FILE_BYTES: usize = 1 << 20;
 pub const MAX_STEPS: usize = 10_000;
@@ -89,9 +90,9 @@ const TIME_AFTER_LAST_STEP: Span = Span::from_secs(2);
 
 /// The keys that stand above all tables.
 const TOP_LEVEL_KEYS: [&str; 4] = ["title", "seed", "nodes", "until"];
-const KEYS: [&str; 14] = [
+const KEYS: [&str; 15] = [
     "title", "seed", "nodes", "until", "network", "raft", "disk", "proxy", "clients", "node",
-    "client", "step", "lesson", "measure",
+    "region", "client", "step", "lesson", "measure",
 ];
 
 /// Reads the text of a scenario file.
@@ -258,23 +259,33 @@ fn seed(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<u64> {
     seed
 }
 
-/// Reads the nodes, their start states and the settings.
+/// Reads the nodes, their regions and start states, and the settings.
 fn cluster(reader: &mut FileReader<'_>, table: &TomlTable<'_>, added: NodeSet) -> Config {
     let mut config = Config::default();
     let nodes = table.get("nodes");
     let starts = table.get("node");
     let count = nodes.and_then(|value| reader.integer(value, 1..=MAX_VOTERS as u64));
+    let region_tables = table.get("region");
+    let regions = region_tables.map_or(Some(Regions::default()), |tables| {
+        regions::regions(reader, tables)
+    });
 
     // While the set of nodes is unknown, steps may name any node: the author gets one error instead of many.
     let voters = match (starts, count, nodes) {
         (Some(starts), _, _) => start::voters(reader, starts, count),
         (None, Some(count), _) => Some(NodeSet::first(count as usize)),
         (None, None, Some(_)) => None,
-        (None, None, None) => Some(config.nodes),
+        (None, None, None) => regions
+            .as_ref()
+            .map(|regions| regions::implied_servers(regions).unwrap_or(config.nodes)),
     };
     if let Some(voters) = voters {
         config.nodes = voters;
         reader.nodes = voters.union(added);
+    }
+    config.regions = regions.unwrap_or_default();
+    if let Some(tables) = region_tables.filter(|_| voters.is_some() && !config.regions.is_empty()) {
+        regions::check_servers(reader, tables, &config);
     }
 
     if let (Some(starts), Some(voters)) = (starts, voters) {
@@ -292,7 +303,7 @@ fn cluster(reader: &mut FileReader<'_>, table: &TomlTable<'_>, added: NodeSet) -
     }
 
     if let Some(clients) = table.get("client") {
-        config.distances = clients::distances(reader, clients);
+        clients::place(reader, clients, &mut config);
     }
     config::tables(reader, table, &mut config);
     config

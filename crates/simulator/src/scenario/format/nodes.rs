@@ -1,4 +1,4 @@
-//! Reads nodes: by name, such as `"S1"`, or by their role when the step is taken, such as `"leader"`.
+//! Reads nodes: by name, such as `"S1"`, by their region, or by their role when the step is taken, such as `"leader"`.
 
 use flotilla_raft::{NodeId, NodeSet};
 use itertools::join;
@@ -7,6 +7,7 @@ use toml::de::DeValue;
 use super::reader::{FileReader, TomlValue, entries};
 use super::words::{clip, guess, list};
 use crate::scenario::script::{ByNode, NodeSelector, NodeWord, Selector};
+use crate::sim::RegionName;
 
 /// The words for one node, and then those for several.
 pub(super) const NODE_WORDS: [&str; 4] = ["leader", "follower", "followers", "all"];
@@ -77,7 +78,12 @@ impl FileReader<'_> {
     }
 
     fn who(&mut self, byte: usize, text: &str) -> Option<NodeWord> {
-        node_word(self.name(byte, text, &NODE_WORDS)?)
+        let regions = self.regions.clone();
+        let names = regions.iter().map(RegionName::as_str);
+        let words = Vec::from_iter(NODE_WORDS.into_iter().chain(names));
+
+        let text = self.name(byte, text, &words)?;
+        node_word(text).or_else(|| RegionName::new(text).map(NodeWord::Region))
     }
 
     /// Reads an array of nodes. It has at least one, and none twice.
@@ -141,7 +147,7 @@ impl FileReader<'_> {
 }
 
 /// `true` for `S` and a number, also for a number that no node can have.
-fn is_numbered(text: &str) -> bool {
+pub(super) fn is_numbered(text: &str) -> bool {
     let digits = text.strip_prefix('S').unwrap_or_default();
     !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }

@@ -131,7 +131,8 @@ fn pair(name: &str, value: &RawValue) -> String {
     format!("{} = {}", key(name), value.inline())
 }
 
-fn key(name: &str) -> String {
+/// A key, in quotes if it needs them.
+pub(super) fn key(name: &str) -> String {
     let is_bare = name
         .chars()
         .all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));

@@ -11,7 +11,7 @@ use toml::de::{DeTable, DeValue};
 use super::words::{clip, guess, instead_of, list, right_place};
 use super::{Error, LineIndex, MAX_ERRORS, MAX_VALUE_CHARS, duration};
 use crate::sim::kv::ClientId;
-use crate::sim::{ClockRate, Probability, SpanRange};
+use crate::sim::{ClockRate, Probability, RegionName, SpanRange};
 
 pub(super) type TomlValue<'v> = &'v Spanned<DeValue<'v>>;
 
@@ -23,6 +23,7 @@ pub(super) struct FileReader<'t> {
     errors: Vec<Error>,
     /// The nodes that steps may name.
     pub(super) nodes: NodeSet,
+    pub(super) regions: Vec<RegionName>,
     clients: Vec<String>,
 }
 
@@ -76,6 +77,7 @@ impl<'t> FileReader<'t> {
             lines: LineIndex::new(text),
             errors: Vec::new(),
             nodes: NodeSet::first(NodeId::MAX as usize),
+            regions: Vec::new(),
             clients: vec!["c1".to_owned()],
         }
     }
@@ -84,15 +86,18 @@ impl<'t> FileReader<'t> {
     pub(super) fn end_scenario(&mut self) -> Vec<String> {
         let fresh = Self::new("");
         self.nodes = fresh.nodes;
+        self.regions = fresh.regions;
         std::mem::replace(&mut self.clients, fresh.clients)
     }
 
     /// Reads a scenario within another one, with names of its own. Returns the result and the names of its clients.
     pub(super) fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> T) -> (T, Vec<String>) {
         let nodes = self.nodes;
+        let regions = self.regions.clone();
         let clients = self.end_scenario();
         let result = read(self);
         self.nodes = nodes;
+        self.regions = regions;
         (result, std::mem::replace(&mut self.clients, clients))
     }
 
@@ -124,7 +129,7 @@ impl<'t> FileReader<'t> {
     }
 
     /// Further errors are dropped.
-    fn is_full(&self) -> bool {
+    pub(super) fn is_full(&self) -> bool {
         self.errors.len() >= MAX_ERRORS
     }
 

@@ -636,7 +636,7 @@ fn timer(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
 }
 
 fn load(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<LoadConfig> {
-    let keys = ["clients", "rate", "keys", "writes", "until"];
+    let keys = ["clients", "rate", "keys", "writes", "until", "region"];
     let table = reader.table(value, "in `load`", &keys)?;
     let until = end_or_endless(reader, &table, at);
     let mut load = LoadConfig::until(until.unwrap_or(ENDLESS));
@@ -654,6 +654,7 @@ fn load(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<L
         table.get("writes"),
         FileReader::probability,
     );
+    load.region = table.get("region").and_then(|name| reader.region(name));
     until.map(|_| load)
 }
 
@@ -666,6 +667,7 @@ fn load_text(load: &LoadConfig) -> String {
     keys.put_unless("keys", load.keys, usual.keys, shown);
     keys.put_unless("writes", load.writes, usual.writes, probability);
     keys.put_some("until", end_text(load.until));
+    keys.put_some("region", load.region.map(|name| quoted(name.as_str())));
     keys.inline()
 }
 

@@ -332,8 +332,16 @@ impl World {
         sides
     }
 
-    /// The place of the first client: beside the leader, or else beside a candidate or the lowest running server.
+    /// The place of the first client: beside the leader, or else beside a candidate or the lowest running server. With
+    /// regions, it is in the first that has a server, wherever the leader is.
     pub fn first_client_place(&self) -> Option<NodeId> {
+        let mut regions = self.config.regions.all().iter();
+        if let Some(place) =
+            regions.find_map(|region| self.client_place_in(self.servers_in(region.name)))
+        {
+            return Some(place);
+        }
+
         let is_candidate = |server: &&Server| {
             server
                 .node()
@@ -345,7 +353,8 @@ impl World {
             .or_else(|| self.client_place_in(self.servers.ids().collect()))
     }
 
-    fn client_place_in(&self, side: NodeSet) -> Option<NodeId> {
+    /// The best place for a new client among these servers: the leader, or else the lowest that is up.
+    pub fn client_place_in(&self, side: NodeSet) -> Option<NodeId> {
         side.iter()
             .min_by_key(|&id| (!self.servers[id].is_leader(), !self.servers[id].is_up()))
     }

@@ -7,7 +7,7 @@ use crate::recent_vec::RecentVec;
 use crate::sim::action::{Activity, NetworkChange};
 use crate::sim::chaos::Chaos;
 use crate::sim::client::{Client, OperationRecord, OutcomeCounts};
-use crate::sim::config::{Config, DiskConfig, NetworkConfig, Probability, ProxyConfig};
+use crate::sim::config::{Config, DiskConfig, NetworkConfig, Probability, ProxyConfig, SpanRange};
 use crate::sim::digest::Digest;
 use crate::sim::event::{EventId, Happening};
 use crate::sim::kv::ClientId;
@@ -15,6 +15,7 @@ use crate::sim::legs::Leg;
 use crate::sim::load::Load;
 use crate::sim::network::Flight;
 use crate::sim::proxy::DeclinedHint;
+use crate::sim::regions::RegionName;
 use crate::sim::server::Server;
 
 impl World {
@@ -89,7 +90,24 @@ impl World {
         self.network.conditions(from, to)
     }
 
-    /// Returns the conditions that differ from the network's, if any.
+    /// Returns the conditions that a link has without those of its own.
+    pub fn usual_link(&self, from: NodeId, to: NodeId) -> NetworkConfig {
+        self.network.usual_conditions(from, to)
+    }
+
+    /// Returns the slowest latency of any link, apart from those that links have of their own.
+    pub fn slowest_latency(&self) -> SpanRange {
+        self.config.regions.slowest(self.network.config.latency)
+    }
+
+    /// Returns the servers that the run has in a region.
+    pub fn servers_in(&self, region: RegionName) -> NodeSet {
+        self.config
+            .regions
+            .among(self.servers.ids().collect(), region)
+    }
+
+    /// Returns the conditions that replace the usual ones, if any.
     pub fn own_conditions(&self, from: NodeId, to: NodeId) -> Option<NetworkChange> {
         self.network.own_conditions(from, to)
     }

@@ -124,6 +124,8 @@ fn accepts_every_table_key() {
         start: Vec::new(),
         distances: Vec::new(),
         raised_terms: RaisedTerms::default(),
+        regions: Default::default(),
+        client_regions: Vec::new(),
     };
     assert_eq!(scenario.config, expected);
     assert_eq!(scenario.seed, 7);

@@ -195,6 +195,21 @@ pub fn play_and_recover(mut visit: Visit<'_>) {
     visit.play_until(visit.run().world().now() + Span::from_secs(1));
 }
 
+/// A message takes 1 ms inside a region.
+pub fn lab_with_regions(seed: u64) -> Scenario {
+    let text = "title = 'T'\nnetwork.latency = '1ms'\nregion = [
+        { name = 'A', nodes = ['S1', 'S4'], latency = { B = '20ms..25ms', C = '30ms' } },
+        { name = 'B', nodes = ['S2', 'S5'], latency.C = '12ms' },
+        { name = 'C', nodes = ['S3'] },
+    ]";
+    let with_regions = &scenario(text).config;
+
+    let mut lab = lab(seed);
+    lab.config.network = with_regions.network;
+    lab.config.regions = with_regions.regions.clone();
+    lab
+}
+
 pub fn lab(seed: u64) -> Scenario {
     let random = &mut Random(seed);
     let nodes = pick(random, &[1, 3, 3, 3, 4, 5, 5, 5]);

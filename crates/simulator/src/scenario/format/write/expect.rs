@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{LogIndex, Term};
 
+use crate::scenario::format::raw::key;
 use crate::scenario::format::values::{
     TomlKeys, array, braces, client, duration, group, one, pair, text,
 };
@@ -63,7 +64,11 @@ fn leader(leader: ExpectedLeader) -> String {
 
 /// An inline table with nodes as keys.
 fn each<T>(nodes: &ByNode<T>, shown: impl Fn(&T) -> String) -> String {
-    braces(nodes.iter().map(|(who, what)| pair(who, &shown(what))))
+    braces(
+        nodes
+            .iter()
+            .map(|(who, what)| pair(&key(&who.to_string()), &shown(what))),
+    )
 }
 
 fn values(pairs: &[(Arc<str>, Arc<str>)]) -> String {

@@ -11,7 +11,7 @@ use flotilla_raft::LogIndex;
 
 use super::steps::CARDS_ONLY;
 use super::values::{TomlKeys, array, at, node as named, seed, text};
-use super::{clients, config, node_settings, verbs};
+use super::{clients, config, node_settings, regions, verbs};
 use crate::scenario::script::{Scenario, Step, Stretch};
 use crate::scenario::settings::TABLES;
 use crate::sim::{ClockRate, Config, StartState};
@@ -35,7 +35,7 @@ fn scenario_to(out: &mut String, scenario: &Scenario) -> fmt::Result {
         [] => Config::default().nodes.len(),
         start => start.len(),
     };
-    if config.nodes.len() != implied {
+    if config.nodes.len() != implied || !config.regions.is_empty() {
         writeln!(out, "nodes = {}", config.nodes.len())?;
     }
     // A file cannot say that a live run has no end. Without `until`, it ends soon after its last step.
@@ -53,6 +53,7 @@ fn scenario_to(out: &mut String, scenario: &Scenario) -> fmt::Result {
         writeln!(out, "\n[[node]]")?;
         lines(out, &node(start, needs_terms))?;
     }
+    out.push_str(&regions::tables(config));
     out.push_str(&clients::tables(config, &scenario.clients));
 
     steps_to(out, scenario)?;
