@@ -235,7 +235,7 @@ walk("in three regions, a write takes the time of its nearest majority", async (
   await reads(said(page), /latencies are examples/);
   await stand(page, 2_000_000);
   await takes("1", 71);
-  await reads(page.locator(".logs tr:has(.is-deciding)"), /S3.*Oregon.*70\sms majority/s);
+  await reads(page.locator(".logs tr:has(.is-deciding)"), /S3.*Oregon.*70\sms\s+majority/s);
 
   await inRegion("Oregon", "Crash all");
   await takes("2", 85);

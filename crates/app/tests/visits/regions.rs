@@ -134,7 +134,7 @@ fn latencies_alone_give_the_time_of_a_write() {
             region => format!(", by a leader in R{region}"),
         };
         let expected = format!(
-            "x=2 is saved in {saved} ms{far_leader}. S{} in R{} completed the majority after {commit} ms.",
+            "x=2 was saved in {saved} ms{far_leader}. S{} in R{} completed the majority after {commit} ms.",
             decider + 1,
             layout.regions[decider]
         );
@@ -148,7 +148,7 @@ fn first_write_of_the_starting_point_waits_for_oregon() {
     step(&session, "request = { put = 'x', value = '1' }");
     assert_eq!(
         resting_headline(&session),
-        "x=1 is saved in 71 ms. S3 in Oregon completed the majority after 70 ms."
+        "x=1 was saved in 71 ms. S3 in Oregon completed the majority after 70 ms."
     );
 }
 

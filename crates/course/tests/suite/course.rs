@@ -310,14 +310,17 @@ fn narration_counts_five_candidates() {
 
 #[test]
 fn writes_take_as_long_as_their_lesson_says() {
-    for (card, millis) in [
-        ("one-round-trip", 24),
-        ("a-slow-follower", 24),
-        ("a-distant-majority", 104),
-        ("slow-disks", 52),
-        ("nine-servers", 24),
+    for (lesson, card, millis) in [
+        ("what-a-write-costs", "one-round-trip", 24),
+        ("what-a-write-costs", "a-slow-follower", 24),
+        ("what-a-write-costs", "a-distant-majority", 104),
+        ("what-a-write-costs", "slow-disks", 52),
+        ("what-a-write-costs", "nine-servers", 24),
+        ("across-regions", "the-nearest-majority", 70),
+        ("across-regions", "a-region-fails", 84),
+        ("across-regions", "a-far-leader", 168),
     ] {
-        let time = |moment| run_at("what-a-write-costs", card, moment).world().now();
+        let time = |moment| run_at(lesson, card, moment).world().now();
         assert_eq!(
             time(CardMoment::Outcome),
             time(CardMoment::Opening) + Span::from_millis(millis),

@@ -29,8 +29,8 @@ catalogue! {
         Untaken(writes: String): "No leader has accepted {writes}.";
 
         /// `time` is a duration, here and below.
-        SavedIn(write: WriteName, time: InWords<Span>): "{write} is saved in {time}.";
-        SavedFarIn(write: WriteName, time: InWords<Span>, region: RegionName): "{write} is saved in {time}, by a leader in {region}.";
+        SavedIn(write: WriteName, time: InWords<Span>): "{write} was saved in {time}.";
+        SavedFarIn(write: WriteName, time: InWords<Span>, region: RegionName): "{write} was saved in {time}, by a leader in {region}.";
         Completed(server: NodeId, region: RegionName, time: InWords<Span>): "{server} in {region} completed the majority after {time}.";
 
         /// `write` and `later` are keys with their values, such as "x=1".

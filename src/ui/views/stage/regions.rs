@@ -41,6 +41,8 @@ pub(super) struct LineLabel {
     pub area: Area,
     /// Empty for a cut whose label has room only for a cross.
     words: Vec<String>,
+    /// `true` if it reaches into a box, and the number of other lines that it covers.
+    clutter: (bool, usize),
 }
 
 /// The curves along which a message travels: a spoke, a line unless it stays in its region, and another spoke.
@@ -253,22 +255,24 @@ impl Frame<'_> {
         self.layout.regions.boxes.len() <= ALL_LABELLED_MAX || line.is_cut() || servers.any(leads)
     }
 
+    /// Every line first gets a short label. Each then takes its full one if that has room, and covers no more.
     pub fn line_labels(&self) -> Vec<LineLabel> {
+        let lines = self.layout.regions.lines.iter();
         let mut labels = Vec::new();
-        for line in self
-            .layout
-            .regions
-            .lines
-            .iter()
-            .filter(|line| self.stands_out(line))
-        {
-            let mut forms = forms_of(line, self.lang).into_iter();
-            labels.extend(forms.find_map(|words| self.line_label(line, words, &labels)));
+        for line in lines.filter(|line| self.stands_out(line)) {
+            labels.extend(self.line_label(line, short_words(line, self.lang), &labels));
+        }
+
+        for _ in 0..labels.len() {
+            let short = labels.remove(0);
+            let full = self.line_label(&short.line, full_words(&short.line, self.lang), &labels);
+            let full = full.filter(|full| full.clutter <= short.clutter);
+            labels.push(full.unwrap_or(short));
         }
         labels
     }
 
-    /// `None` if the words would cover a box or one of the `others` wherever they stood.
+    /// `None` if the words would cover a server, other words or one of the `others` wherever they stood.
     fn line_label(
         &self,
         line: &RegionLine,
@@ -300,26 +304,34 @@ impl Frame<'_> {
             on_line.along(normal, sign * side * (reach + 0.9 * text), 0.0)
         });
 
-        let taken = map.boxes.iter().map(|its| its.area);
-        let taken = taken.chain(layout.stands.iter().map(|stand| (stand.middle, stand.size)));
-        let taken = taken.chain(others.iter().map(|other| other.area));
+        let mut taken = Vec::from_iter(map.boxes.iter().map(|its| self.title_area(its)));
+        taken.extend(layout.stands.iter().map(|stand| (stand.middle, stand.size)));
+        taken.extend(others.iter().map(|other| other.area));
         let is_free = |&middle: &Point| {
             layout.contains((middle, size))
+                && self.is_off_discs(middle, size, 1.0)
                 && taken
-                    .clone()
-                    .all(|area| overlap(area, (middle, size)) == 0.0)
+                    .iter()
+                    .all(|&area| overlap(area, (middle, size)) == 0.0)
         };
-        let lines_under = |&middle: &Point| {
+        let clutter = |middle: Point| {
             let foreign = map
                 .lines
                 .iter()
                 .filter(|other| *other != line && !other.is_cut() && self.stands_out(other));
             let curves = foreign.filter_map(|other| self.line_curve(other));
-            curves.filter(|curve| curve.touches((middle, size))).count()
+            let mut boxes = map.boxes.iter();
+            let is_on_box = boxes.any(|its| overlap(its.area, (middle, size)) > 0.0);
+            let lines = curves.filter(|curve| curve.touches((middle, size)));
+            (is_on_box, lines.count())
         };
+        let middle = places
+            .filter(is_free)
+            .min_by_key(|&middle| clutter(middle))?;
         Some(LineLabel {
             line: *line,
-            area: (places.filter(is_free).min_by_key(lines_under)?, size),
+            area: (middle, size),
+            clutter: clutter(middle),
             words,
         })
     }
@@ -354,22 +366,22 @@ impl LineLabel {
     }
 }
 
-/// The lines that a label may have, the fullest first.
-fn forms_of(line: &RegionLine, lang: Lang) -> Vec<Vec<String>> {
+fn full_words(line: &RegionLine, lang: Lang) -> Vec<String> {
     if line.is_cut() {
         let [one, other] = line.ends.map(|end| end.name);
-        return vec![vec![format!("{one} × {other}")], Vec::new()];
+        return vec![format!("{one} × {other}")];
     }
+    line_notes(line, lang)
+}
 
-    let notes = line_notes(line, lang);
-    let latency = line.latencies().map(|latency| latency.to_string());
-    let short = match latency {
-        [there, back] if there != back => "…".to_owned(),
-        // The full form has the words "one way" besides the latency.
-        [both, _] if notes.len() > 2 => format!("{both} …"),
-        [both, _] => both,
-    };
-    vec![notes, vec![short]]
+/// Dots stand for whatever is left out, apart from the words "one way".
+fn short_words(line: &RegionLine, lang: Lang) -> Vec<String> {
+    match line.latencies() {
+        _ if line.is_cut() => Vec::new(),
+        [there, back] if there != back => vec!["…".to_owned()],
+        [both, _] if line_notes(line, lang).len() > 2 => vec![format!("{both} …")],
+        [both, _] => vec![both.to_string()],
+    }
 }
 
 /// The latency of a line that is not cut, and whatever else sets it apart.
