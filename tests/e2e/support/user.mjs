@@ -123,7 +123,7 @@ export const words = {
   readsRule: "A server answers reads",
   mend: "Run again with Raft's rules",
   set: "Set",
-  asNetwork: "Use the network's settings",
+  asNetwork: "Use the usual settings",
   drop: "Drop",
   duplicate: "Duplicate",
   delay: "Delay",

@@ -201,6 +201,11 @@ fn line_shows_only_what_all_its_links_share() {
         ["50 ms", "42 ms", "65 ms / 90 ms", "S2-S5"]
     );
 
+    step(&session, "network = { latency = '3ms' }");
+    assert_eq!(
+        headline(&session),
+        "Inside a region, each new message takes 3 ms."
+    );
     step(&session, "cut = { between = ['S1', 'S5'] }");
     assert_eq!(lines(&session), ["50 ms", "cut", "65 ms / 90 ms"]);
 }

@@ -264,7 +264,7 @@ fn link(from: NodeId, to: NodeId, conditions: Option<NetworkConditions>, lang: L
     let Some(conditions) = conditions else {
         return say!(
             lang,
-            "The link from {from} to {to} uses the network's settings again.",
+            "The link from {from} to {to} uses the usual settings again.",
             from,
             to
         );

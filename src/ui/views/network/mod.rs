@@ -15,7 +15,7 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::NodeView;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::{Links, Verb};
-use flotilla_simulator::sim::{NetworkChange, NetworkConfig};
+use flotilla_simulator::sim::{NetworkChange, NetworkConfig, Regions};
 use flotilla_timeline::BranchId;
 use link::LinkForm;
 use messages::{ListedMessage, UnderWay, between_nodes};
@@ -45,6 +45,7 @@ pub(crate) struct NetworkProps {
     /// Directed links with conditions of their own.
     pub(crate) own: Rc<[(NodeId, NodeId, NetworkChange)]>,
     pub(crate) network: NetworkConfig,
+    pub(crate) regions: Regions,
     pub(crate) session: Session,
     /// The branch and the number of events. The messages in flight change only with these.
     pub(crate) at: (Option<BranchId>, u64),
@@ -107,7 +108,11 @@ fn link(props: &NetworkProps, chosen: &UseStateHandle<Option<(NodeId, NodeId)>>)
 
     let overrides = props.overrides(from, to);
     let has_overrides_back = props.overrides(to, from).is_some();
-    let network = props.network;
+    let latency = props.regions.latency_of_link(from, to);
+    let network = NetworkConfig {
+        latency: latency.unwrap_or(props.network.latency),
+        ..props.network
+    };
     let cut = props.is_cut(from, to) || props.period(from, to).is_some();
     // The key discards typed values when the link changes.
     let key = format!("{from} {to}");

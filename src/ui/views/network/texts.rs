@@ -31,9 +31,9 @@ catalogue! {
         /// `link` is "S1 ↔ S2" or "S1 → S2", here and below.
         cut_it(link: &str): "Cut {link}";
         heal_it(link: &str): "Heal {link}";
-        reset: "Use the network's settings";
+        reset: "Use the usual settings";
         is_own: "This link has its own settings.";
-        is_usual: "This link uses the network's settings.";
+        is_usual: "This link uses the usual settings.";
         delay: "Delay";
         delay_by: "Delay by";
         duplicate: "Duplicate";

@@ -163,7 +163,7 @@ fn network(context: &RunContext) -> Html {
     html! {
         <Network selected={context.selected.and_then(Selection::message)} on_select={&context.on_select}
             nodes={view.nodes.clone()} cuts={view.cuts.clone()} intermittent={view.intermittent.clone()} own={view.own.clone()}
-            network={context.run.network}
+            network={context.run.network} regions={context.run.config.regions.clone()}
             playing={context.run.playing} session={context.session.clone()} at={(context.still.0, view.events)} />
     }
 }

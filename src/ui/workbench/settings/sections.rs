@@ -169,6 +169,7 @@ impl SettingsProps {
         Some(html! {
             <div>
                 <>{ for rows }</>
+                if !self.now.config.regions.is_empty() { { hint(self.texts().only_inside_regions()) } }
                 if self.session.has_lab_clients() { { hint(NetworkTexts::new(lang).loss_of_clients()) } }
                 if self.app.state().has_tools() { { button("link", self.texts().one_link(), to_links) } }
             </div>

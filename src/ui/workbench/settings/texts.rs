@@ -30,6 +30,7 @@ catalogue! {
         to_followers: "followers" as "target of reads";
         follower_reads: "A follower checks with the leader first, so its reply is not stale. For a stale read, choose “local, may be stale” below.";
         one_link: "Change a single link…";
+        only_inside_regions: "This latency holds inside each region. To change the latency between two regions, click their line.";
         /// Beside the title of a section, here and below. Keep it short.
         by_hand: "by hand" as "timeouts";
         heartbeat(interval: Span): "heartbeat {interval}";
@@ -73,7 +74,7 @@ catalogue! {
         Defaults: "Starts five servers with the usual settings and Raft's own rules.";
         Three: "The proxy finds the leader, retries by itself, and reads from followers.";
         FigureTwo: "Starts the basic Raft of the paper: without no-op entries, without skipping a term after a rejection, and with reads through the log.";
-        Regions: "Five servers in three regions, with etcd's timers. The latencies are examples, and one way.";
+        Regions: "The latencies are examples. The timers are etcd's defaults.";
     }
 }
 

@@ -13,8 +13,9 @@ use crate::in_effect::{FAR, InEffect, move_far_away};
 catalogue! {
     pub(crate) enum DistanceNews {
         Far(server: NodeId, latency: Span): "{server} is far away: each new message between it and another server takes {latency}.";
-        Back(server: NodeId, others: Several): "The links between {server} and {others} use the network's settings.";
+        Back(server: NodeId, others: Several): "The links between {server} and {others} use the usual settings.";
         Between(one: RegionName, other: RegionName, latency: SpanRange): "Each new message between {one} and {other} takes {latency}.";
+        InsideRegions(latency: SpanRange): "Inside a region, each new message takes {latency}.";
         OtherConditions(one: RegionName, other: RegionName): "The links between {one} and {other} have new conditions.";
     }
 }
@@ -23,18 +24,21 @@ impl DistanceNews {
     /// `None` unless the headline only repeats the last step.
     pub(crate) fn of(headline: &Narration, run: &Run) -> Option<Self> {
         let step = run.script().steps.get(run.steps_taken().checked_sub(1)?)?;
-        let Verb::Link {
-            links: Links::Between(subject, others),
-            change,
-        } = &step.verb
-        else {
-            return None;
-        };
         if !step.is_by_user() || headline.at != step.at || headline.question.is_some() {
             return None;
         }
 
         let world = run.world();
+        let (subject, others, change) = match &step.verb {
+            Verb::Link {
+                links: Links::Between(subject, others),
+                change,
+            } => (subject, others, change),
+            Verb::Network(change) if !world.config().regions.is_empty() => {
+                return change.latency.map(Self::InsideRegions);
+            }
+            _ => return None,
+        };
         if let ([NodeWord::Region(one)], [NodeWord::Region(other)]) =
             (&subject.0[..], &others.0[..])
         {
