@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
-import { chips, elected, entries, wait } from "../support/lab.mjs";
+import { chips, elected, entries, requestTexts, wait } from "../support/lab.mjs";
 import {
   button, choose, counts, everywhere, isMoment, isSafe, loaded, moment, node, openSettings, openTab, reads, region, said, stand,
   state, step, tab, words, write,
@@ -161,7 +161,7 @@ walk("the minority's client waits, and its retry is saved once", async (page) =>
   await button(page, "Send as client B").click();
   await button(page, words.write).click();
   await wait(page, 1500);
-  await shows(page.locator(".request:not(.is-fold)"), ["x=0 ✓ saved", "x=1 waits for S3", "x=2 ✓ saved"]);
+  await eventually(async () => assert.deepEqual(await requestTexts(page), ["x=0 ✓ saved", "x=1 waits for S3", "x=2 ✓ saved"]));
 
   await button(page, words.heal).click();
   await wait(page, 500);

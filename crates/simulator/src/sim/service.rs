@@ -3,6 +3,7 @@
 use std::hash::Hash;
 
 use flotilla_raft::{Input, Node, NodeId, NodeSet, Refusal, RequestId, Span, Time};
+use itertools::Itertools;
 
 use super::client::{OperationFailure, OperationRecord, Outcome};
 use super::config::{ReadMode, SpanRange};
@@ -515,8 +516,8 @@ impl World {
             && let Some(record) = self.clients.record(leg.operation)
         {
             distance = config.distance(record.client, node);
-            let ends = self.region_of_sender(record).zip(config.regions.of(node));
-            between_regions = ends.and_then(|(one, other)| config.regions.latency(one, other));
+            let region = self.region_of_sender(record);
+            between_regions = region.and_then(|region| self.latency_across(region, leg));
         }
 
         let is_instant =
@@ -526,6 +527,23 @@ impl World {
         }
         let latency = distance.or(between_regions);
         latency.unwrap_or(self.proxy.config.latency)
+    }
+
+    /// The latency that all links between the client's region and the server share, in the leg's direction. If they share
+    /// none, it is that of the two regions. `None` for a server in the client's own region.
+    fn latency_across(&self, of_client: RegionName, leg: &Leg) -> Option<SpanRange> {
+        let regions = &self.config.regions;
+        let server = leg.server()?;
+        let usual = regions.latency(of_client, regions.of(server)?)?;
+
+        let mut latencies = self.servers_in(of_client).iter().map(|neighbour| {
+            if leg.to == LegEnd::Node(server) {
+                self.link(neighbour, server).latency
+            } else {
+                self.link(server, neighbour).latency
+            }
+        });
+        Some(latencies.all_equal_value().unwrap_or(usual))
     }
 
     /// A request that begins at a server, or beside one, comes from that server's region.

@@ -76,6 +76,18 @@ fn client_pays_for_the_way_from_its_region() {
 }
 
 #[test]
+fn client_follows_a_changed_line_but_no_single_link() {
+    let run = after(
+        "{ at = '1s', link = { between = ['S3', 'S1'], latency = '90ms' } },
+         { put = { key = 'x', value = '1', client = 'west' } },
+         { at = '2s', link = { from = 'Oregon', to = 'Virginia', latency = '200ms' } },
+         { at = '3s', put = { key = 'x', value = '2', client = 'west' } }",
+        "{ name = 'west', region = 'Oregon' }",
+    );
+    assert_eq!(waits(&run), [35 + 70 + 35, 200 + 84 + 35]);
+}
+
+#[test]
 fn client_without_a_region_is_far_from_a_leader_outside_the_first() {
     let run = after(
         "{ at = '500ms', transfer = 'S5' },

@@ -21,11 +21,11 @@ impl EntryState {
 
 catalogue! {
     pub(crate) LogsTexts {
-        /// The heading above words such as "voter".
         /// The next two stand under the time at which a follower's confirmation reached the leader. Keep them short.
         makes_majority: "majority" as "reached";
         is_needless: "not needed";
         time_is: "The time from the leader's append until it had this server's confirmation.";
+        /// The heading above words such as "voter".
         label: "Part in this card";
         title: "Logs";
         twin_title: "Logs of the second run";
