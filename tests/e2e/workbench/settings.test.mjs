@@ -241,10 +241,10 @@ walk("in three regions, a write takes the time of its nearest majority", async (
   await takes("2", 85);
   await inRegion("Oregon", "Restart all");
   await inRegion("Virginia", "Latency to Oregon…");
-  for (const field of await page.getByRole("dialog").getByLabel(/Latency/).all()) await enter(field, 20);
+  await enter(page.getByRole("dialog").getByLabel(/Latency/).first(), 40);
   await page.keyboard.press("Escape");
   await pass(page, 1_000);
-  await takes("3", 41);
+  await takes("3", 81);
 
   await inRegion("Oregon", "Cut off");
   assert.match(await button(page, /^Oregon:/).getAttribute("aria-description"), /Virginia and Oregon: cut; .*Oregon and Ireland: cut/);

@@ -117,7 +117,11 @@ impl FilledForm {
                 let limits = (least, MILLIS_MAX, NumberUnit::Millis);
                 let end = self.input(&upper(field.name)).unwrap_or(input.clone());
                 let low = span_of_millis(self.number(&input, limits)?);
-                let high = span_of_millis(self.number(&end, limits)?);
+                let mut high = span_of_millis(self.number(&end, limits)?);
+                // One number in the first field is enough to raise a fixed time.
+                if *range == SpanRange::exactly(high) {
+                    high = high.max(low);
+                }
                 *range = SpanRange::new(low, high).ok_or((end, texts.order().to_owned()))?;
             }
             FormValue::Seed(seed, Some(_)) if text.trim().is_empty() => *seed = None,

@@ -24,14 +24,17 @@ pub(crate) fn deck(context: &RunContext, children: Html) -> Html {
         tab: arrangement.beside.flatten().map(BesideTab::id),
     };
 
+    let has_regions = !context.run.config.regions.is_empty();
+
     html! {
-        <Deck is_shared={has_ring && !window.is_upright && !window.is_phone} {cause} is_playing={context.run.playing}>{ children }</Deck>
+        <Deck is_shared={has_ring && !window.is_upright && !window.is_phone} {has_regions} {cause} is_playing={context.run.playing}>{ children }</Deck>
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct DeckProps {
     is_shared: bool,
+    has_regions: bool,
     cause: DivideCause,
     is_playing: bool,
     children: Html,
@@ -50,7 +53,11 @@ fn Deck(props: &DeckProps) -> Html {
             least_scale,
         ))
     });
-    let room = room.filter(|_| props.is_shared);
+    let has_regions = props.has_regions;
+    let room = room.filter(|_| props.is_shared).map(|room| DeckRoom {
+        has_regions,
+        ..room
+    });
 
     // The table reports its need together with the cause, so the divide never follows an action with the need from before it.
     let need = use_state_eq(|| None);

@@ -60,7 +60,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// These share two lines. Keep them short.
+    /// The four share one row, and each has two lines. Keep them short.
     pub(crate) fn SettingsTexts::point(StartingPoint) {
         Defaults: "Defaults";
         Three: "3 servers and a proxy";

@@ -2,8 +2,9 @@
 
 use super::RunId;
 
-/// The ring keeps this width at scale 1.
+/// The ring keeps this width at scale 1. The boxes of regions need more, to have room for a client in each.
 const RING_MIN: f64 = 300.0;
+const REGIONS_MIN: f64 = 680.0;
 /// The logs get at least this share, and this width at scale 1. `deck.css` begins with the same share.
 const LOGS_SHARE_MIN: f64 = 0.4;
 const LOGS_MIN: f64 = 425.0;
@@ -17,6 +18,7 @@ pub struct DeckRoom {
     pub width: f64,
     /// Pixels of the page for each pixel of the ring and of the table.
     pub scale: f64,
+    pub has_regions: bool,
 }
 
 impl DeckRoom {
@@ -29,6 +31,7 @@ impl DeckRoom {
         Self {
             width,
             scale: scale.max(least_scale),
+            has_regions: false,
         }
     }
 
@@ -36,7 +39,12 @@ impl DeckRoom {
     fn logs_width(self, need: f64) -> f64 {
         let least = LOGS_SHARE_MIN * self.width;
         let wished = need.max(LOGS_MIN) * self.scale;
-        let most = self.width - RING_MIN * self.scale;
+        let kept = if self.has_regions {
+            REGIONS_MIN
+        } else {
+            RING_MIN
+        };
+        let most = self.width - kept * self.scale;
         wished.ceil().min(most).max(least)
     }
 }
@@ -106,6 +114,15 @@ mod tests {
     fn ring_gets_the_rest_between_its_limits() {
         let ring = |need| (laptop().width - laptop().logs_width(need)).floor();
         assert_eq!([0.0, 700.0, 5_000.0].map(ring), [790.0, 618.0, 300.0]);
+    }
+
+    #[test]
+    fn long_logs_leave_regions_their_room() {
+        let room = DeckRoom {
+            has_regions: true,
+            ..laptop()
+        };
+        assert_eq!(room.width - room.logs_width(5_000.0), 680.0);
     }
 
     #[test]
