@@ -72,7 +72,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     LocalReads => [reads(at) == ReadMode::Local],
     Leases => [reads(at) == ReadMode::Lease],
     NoNoOp => [!at.world.config().raft.no_op],
-    ShortTimeouts => [at.world.config().raft.election_timeout.low() <= at.world.config().raft.heartbeat + at.world.config().network.latency.high()],
+    ShortTimeouts => [at.world.config().raft.election_timeout.low() <= at.world.config().raft.heartbeat + at.world.config().slowest_latency().high()],
     FixedTimeouts => [at.world.config().raft.election_timeout.low() == at.world.config().raft.election_timeout.high()],
     SessionTimeout(timeout) => [at.world.config().clients.session_timeout == timeout],
     SnapshotAfter(count) => [count > 0 && at.world.config().raft.snapshot_after == count],

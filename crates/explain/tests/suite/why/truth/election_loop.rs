@@ -34,7 +34,7 @@ claims_of!(LoopCondition, CONDITIONS, fn condition(at) {
     AlikeTimeouts => [each(at.running(), |id| {
         let clock = at.server(id).clock_rate();
         let timeout = at.server(id).raft().election_timeout;
-        clock.true_span(timeout.high()) <= clock.true_span(timeout.low()) + at.world.network().latency.high()
+        clock.true_span(timeout.high()) <= clock.true_span(timeout.low()) + at.world.slowest_latency().high()
     })],
 });
 

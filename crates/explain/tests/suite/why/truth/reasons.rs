@@ -396,7 +396,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     TimeoutsAlike(timeout, latency) => [
         // The sentence rounds the true time of a timeout up to a tenth of a millisecond.
         timeout.high() <= timeout.low() + latency.high() + Span(100),
-        latency == at.world.network().latency,
+        latency == at.world.slowest_latency(),
     ],
     NobodyMay => [at.running().iter().all(|id| !may_campaign(at, id) || at.server(id).is_leader() || timer(at, id).is_none())],
     LeaderUnseen | CopiesUnseen(..) | ArrivalUnseen => [at.world.coverage().is_some()],
