@@ -153,7 +153,7 @@ fn first_write_of_the_starting_point_waits_for_oregon() {
 }
 
 #[test]
-fn first_client_stands_in_the_first_region_wherever_the_leader_is() {
+fn first_client_stays_in_the_first_region() {
     let session = three_regions();
     step(&session, "transfer = 'S5'");
     skip(&session, 1_000);

@@ -88,7 +88,7 @@ fn client_follows_a_changed_line_but_no_single_link() {
 }
 
 #[test]
-fn client_without_a_region_is_far_from_a_leader_outside_the_first() {
+fn client_stands_in_the_first_region_by_default() {
     let run = after(
         "{ at = '500ms', transfer = 'S5' },
          { at = '2s', request = { put = 'x', value = '1' } }",

@@ -9,7 +9,7 @@ use super::{LinkWay, Scene, SceneLink};
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct SceneRegion {
     pub name: RegionName,
-    /// Never empty.
+    /// A region without servers is not in the scene.
     pub servers: NodeSet,
 }
 

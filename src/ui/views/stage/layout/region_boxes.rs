@@ -156,7 +156,8 @@ impl Layout {
 
     /// The line from one port to another. Within a column, it bows towards the middle of the stage.
     pub fn line_between(&self, from: &RegionBox, to: &RegionBox) -> Curve {
-        let (start, end) = (from.port, to.port);
+        let start = from.port;
+        let end = to.port;
         if self.side(start) != self.side(end) {
             return Curve::straight(start, end);
         }
