@@ -249,7 +249,9 @@ mod ui;
 pub mod batch {
     /// Measures a scenario over many seeds.
     pub mod experiment {
-        pub use flotilla_search::experiment::{Distribution, Experiment, Quantity, for_any_seed};
+        pub use flotilla_search::experiment::{
+            ClientFailures, Distribution, Experiment, OriginalRun, Quantity, RepeatedScript,
+        };
     }
 
     /// Searches for a run that violates a guarantee.

@@ -113,6 +113,144 @@ step = [{ timeout = "S1" }, { at = "1s", isolate = "S1" }, { at = "3s", crash = 
 }
 
 #[test]
+fn long_election_timeouts_hide_no_outage() {
+    let outage = |settings: &str| {
+        let steps = r#"{ timeout = "S1" }, { at = "1s", load = {} }, { at = "2s", node = { id = "followers", sync = "3s" } }"#;
+        let rows = measured(&format!(
+            "title = \"Slow\"\nnodes = 3\nuntil = \"4500ms\"\n{settings}\nstep = [{steps}]\n"
+        ));
+        rows["without commits"]["max"]
+            .parse::<u64>()
+            .expect("an outage")
+    };
+
+    for settings in [
+        "",
+        r#"node = [{ id = "S3", election_timeout = "60s" }]"#,
+        r#"node = [{ id = "S2", election_timeout = "60s" }, { id = "S3", election_timeout = "60s" }]"#,
+        r#"raft.election_timeout = "60s""#,
+    ] {
+        assert!(
+            (2_300_000..2_600_000).contains(&outage(settings)),
+            "{settings}"
+        );
+    }
+}
+
+#[test]
+fn unconfirmed_reads_are_an_outage() {
+    let outage = |settings: &str, fault: &str| {
+        let load = r#"{ at = "1s", load = { writes = 0 } }"#;
+        let mut rows = measured(&format!(
+            "title = \"Reads\"\nuntil = \"6s\"\n{settings}\nstep = [{load}, {fault}]\n"
+        ));
+        let row = rows.remove("without commits").expect("a row");
+        row["max"]
+            .parse::<u64>()
+            .ok()
+            .map(|micros| (micros + 250_000) / 500_000 * 500)
+    };
+    let late = r#"{ link = { from = "followers", to = "leader", latency = "10s" } }"#;
+    let healed = format!(
+        r#"{late}, {{ at = "3s", link = {{ from = "followers", to = "leader", latency = "5ms" }} }}"#
+    );
+
+    assert_eq!(outage("", ""), None);
+    assert_eq!(outage("", late), Some(5_000));
+    assert_eq!(outage("", &healed), Some(2_000));
+    assert_eq!(outage("raft.no_op = false", ""), Some(5_000));
+    assert_eq!(outage(r#"raft.reads = "local""#, late), None);
+}
+
+#[test]
+fn refusals_are_failures_and_no_waits() {
+    let scenario = r#"title = "Down"
+until = "4s"
+step = [{ at = "1s", crash = "all" }, { every = "100ms", times = 20, request = { put = "x", value = "1", node = "S1" } }]
+"#;
+    let rows = measured(scenario);
+    assert_eq!(
+        [&rows["client waits"]["values"], &rows["failed"]["p50"]],
+        ["0", "20"]
+    );
+    assert!(
+        metrics(scenario)
+            .iter()
+            .all(|row| row["operation_p50_us"].is_empty())
+    );
+
+    let folder = Folder::new().with("s.toml", scenario);
+    let table = folder.command("measure", ["s.toml", "--seeds", "1..3"]).out;
+    assert!(
+        table.contains("\noperations that failed: 60 of 60\n"),
+        "{table}"
+    );
+    let quiet = folder.command("run", ["s.toml", "--quiet"]);
+    assert_eq!(quiet.err, "s.toml: operations that failed: 20 of 20\n");
+}
+
+#[test]
+fn stale_reads_show_in_every_output() {
+    let scenario = r#"title = "Local"
+until = "1500ms"
+raft.reads = "local"
+proxy.reads = "followers"
+step = [{ at = "1s", load = { until = "1400ms" } }]
+"#;
+    let folder = Folder::new().with("s.toml", scenario);
+    let command = |name, more: &str| {
+        folder.command(
+            name,
+            format!("s.toml --seeds 1..30 {more}").split_whitespace(),
+        )
+    };
+    let runs = command("run", "").out;
+    let is_stale = |line: &str| line.contains("not linearizable");
+    let stale = runs.lines().filter(|line| is_stale(line)).count();
+    let first = 1 + runs.lines().position(is_stale).expect("one is");
+    assert!(stale < 30);
+
+    let line = format!("histories that are not linearizable: {stale} of 30 (first: seed {first})");
+    let table = command("measure", "--html report.html").out;
+    for text in [
+        table,
+        folder.text("report.html"),
+        command("run", "--quiet").err,
+    ] {
+        assert!(text.contains(&line), "{text}");
+    }
+    assert_eq!(
+        csv_rows(&command("measure", "--csv").out)[0]["not_linearizable"],
+        stale.to_string()
+    );
+}
+
+#[test]
+fn requests_under_way_at_the_end_make_no_lower_bound() {
+    let scenario =
+        "title = \"Busy\"\nuntil = \"2s\"\nstep = [{ at = \"1s\", load = { rate = 60 } }]\n";
+    let rows = measured(scenario);
+    assert_ne!(rows["unfinished"]["max"], "0");
+    assert_eq!(rows["client waits"]["lower_bounds"], "");
+    assert_eq!(metrics(scenario).pop().expect("a row")["lower_bounds"], "");
+
+    let stuck = measured(&scenario.replace("}]", "}, { at = \"1990ms\", crash = \"all\" }]"));
+    assert_eq!(stuck["client waits"]["unfinished_runs"], "1");
+}
+
+#[test]
+fn table_names_the_zero_rows_in_one_line() {
+    let folder = Folder::new().with("s.toml", NEVER_A_LEADER);
+    let table = folder.command("measure", ["s.toml", "--seeds", "1..3"]).out;
+    assert!(
+        table.contains("\n0 in every run: unknown, skipped, failed\n"),
+        "{table}"
+    );
+    assert_eq!(table.matches("skipped").count(), 1);
+    assert_eq!(measured(NEVER_A_LEADER)["skipped"]["max"], "0");
+}
+
+#[test]
 fn load_is_either_asked_for_or_skipped() {
     let scenario = |latency: &str| {
         let load = r#"{ at = "1s", load = { clients = 3, rate = 50, until = "4s" } }"#;
@@ -124,8 +262,9 @@ fn load_is_either_asked_for_or_skipped() {
         let rows = measured(scenario);
         let last = metrics(scenario).pop().expect("a row");
         assert_eq!(last["operations_skipped"], rows["skipped"]["max"]);
-        [&rows["client waits"]["values"], &rows["skipped"]["max"]]
-            .map(|count| count.parse::<u64>().expect("a number"))
+        let count = |cell: &String| cell.parse::<u64>().expect("a number");
+        let asked = count(&last["operations_ok"]) + count(&rows["unfinished"]["max"]);
+        [asked, count(&rows["skipped"]["max"])]
     };
 
     // The load's random numbers do not depend on the network.
@@ -266,7 +405,7 @@ fn old_shards_merge_only_with_each_other() {
     let new = folder.command("measure", ["--json", "--seeds", "1..1", "s.toml"]);
     let folder = folder.with("merged.json", old).with("new.json", new.out);
     folder.command("merge", ["merged.json", "new.json"]).refused(&[
-        "new.json:1: this shard has the definitions of Flotilla 0.2, and an earlier one those of 0.1; \
+        "new.json:1: this shard has the definitions of Flotilla 0.3, and an earlier one those of 0.1; \
          their figures mean different things, so measure all shards with one version",
     ]);
 }

@@ -11,8 +11,10 @@ use crate::commands::Folder;
 const END: u64 = 8_000_000;
 /// The longest election timeout, in µs.
 const TIMEOUT: u64 = 300_000;
+const PROXY_TIMEOUT: u64 = 500_000;
 
-/// A load that may be too much, and three faults with their repairs.
+/// A load that may be too much, and three faults with their repairs. Reads go through the log, because no event tells
+/// when another read reaches the leader.
 fn random_scenario(seed: u64, nodes: u64) -> String {
     let mut random = Stream::new(seed, "recounted", 0);
     let rate = [2, 30, 400][random.below(3) as usize];
@@ -40,7 +42,7 @@ fn random_scenario(seed: u64, nodes: u64) -> String {
     }
     let steps = steps.join(" },\n{ ");
     format!(
-        "title = \"Random\"\nseed = {seed}\nnodes = {nodes}\nuntil = \"8s\"\nstep = [{{ {steps} }}]\n"
+        "title = \"Random\"\nseed = {seed}\nnodes = {nodes}\nuntil = \"8s\"\nraft.reads = \"log\"\nstep = [{{ {steps} }}]\n"
     )
 }
 
@@ -53,7 +55,7 @@ fn happenings(event: &Value) -> &[Value] {
 }
 
 /// Each wait in µs, and `true` if it has no end.
-fn waits(events: &[Value]) -> Vec<(u64, bool)> {
+fn waits(events: &[Value], ends_in_outage: bool) -> Vec<(u64, bool)> {
     let mut asked = BTreeMap::new();
     let mut waits = Vec::new();
     for event in events {
@@ -71,7 +73,10 @@ fn waits(events: &[Value]) -> Vec<(u64, bool)> {
             }
         }
     }
-    waits.extend(asked.values().map(|since| (END - since, true)));
+
+    let open = asked.values().map(|since| END - since);
+    let overdue = open.filter(|&wait| ends_in_outage || wait >= PROXY_TIMEOUT);
+    waits.extend(overdue.map(|wait| (wait, true)));
     waits
 }
 
@@ -236,8 +241,11 @@ fn waits_and_outages_agree_with_exported_events() {
 
         let outages = outages(&moments(&events, nodes));
         assert_measured(&distributions[1], &outages, &scenario);
+        let waits = waits(
+            &events,
+            outages.last().is_some_and(|&(_, has_no_end)| has_no_end),
+        );
         all_outages.extend(outages);
-        let waits = waits(&events);
         assert_measured(&distributions[2], &waits, &scenario);
         all_waits.extend(waits);
     }

@@ -12,6 +12,7 @@ use flotilla_exam::StartFlaw;
 use flotilla_explain::export::{Exporter, Format};
 use flotilla_explain::wording::on_one_line;
 use flotilla_explain::{Explained, Run};
+use flotilla_search::experiment::ClientFailures;
 use flotilla_simulator::check::{Linearizability, NotLinearizable};
 use flotilla_simulator::scenario::lesson::Lesson;
 use flotilla_simulator::scenario::{
@@ -47,7 +48,7 @@ pub struct RunArguments {
     /// Runs each file once for each seed from A to B, such as `1..50`.
     #[arg(long, value_parser = seeds, value_name = "A..B")]
     seeds: Option<RangeInclusive<u64>>,
-    /// Prints only the runs that fail.
+    /// Prints only the runs that fail, and counts failed operations and histories that are not linearizable.
     #[arg(long)]
     quiet: bool,
     /// Stops at the first run that fails.
@@ -229,6 +230,36 @@ pub fn cut_short(run: &RunState) -> Option<String> {
     })
 }
 
+/// A line for each kind of failure that the clients had. `with` names the settings of the runs, or is empty.
+pub fn client_failure_lines(clients: ClientFailures, with: &str) -> Vec<String> {
+    let ClientFailures {
+        histories,
+        not_linearizable,
+        first_not_linearizable,
+        undecided,
+        operations,
+        failed_operations,
+    } = clients;
+
+    let mut lines = Vec::new();
+    if let Some(seed) = first_not_linearizable {
+        lines.push(format!(
+            "histories that are not linearizable{with}: {not_linearizable} of {histories} (first: seed {seed})"
+        ));
+    }
+    if undecided > 0 {
+        lines.push(format!(
+            "histories with too many concurrent operations to judge{with}: {undecided} of {histories}"
+        ));
+    }
+    if failed_operations > 0 {
+        lines.push(format!(
+            "operations that failed{with}: {failed_operations} of {operations}"
+        ));
+    }
+    lines
+}
+
 /// The result of a run, or of checking a lesson.
 struct RunReport {
     /// `seed 7`, or `lesson ID`.
@@ -238,6 +269,7 @@ struct RunReport {
     wrong: String,
     /// The lines to print, in the form that was asked for.
     text: String,
+    clients: ClientFailures,
 }
 
 impl RunReport {
@@ -281,6 +313,7 @@ impl RunReport {
             is_ok,
             wrong,
             text,
+            clients: ClientFailures::of(run),
         }
     }
 
@@ -346,6 +379,7 @@ impl RunReport {
             is_ok,
             wrong,
             text,
+            clients: ClientFailures::default(),
         }
     }
 
@@ -383,6 +417,7 @@ impl RunReport {
             is_ok,
             wrong,
             text,
+            clients: ClientFailures::default(),
         }
     }
 }
@@ -440,6 +475,8 @@ struct Summary<'a> {
     failed: u64,
     /// The first run that failed.
     first: Option<String>,
+    /// Covers the runs of the current file.
+    clients: ClientFailures,
     /// The test cases of the JUnit report.
     cases: Vec<TestCase>,
 }
@@ -448,6 +485,7 @@ impl Summary<'_> {
     /// Prints and counts a run. Returns `true` if no other run is to be printed.
     fn take(&mut self, file: &str, told: &RunReport) -> io::Result<bool> {
         self.runs += 1;
+        self.clients = self.clients.joined(told.clients);
         let RunReport { name, is_ok, .. } = told;
         if !is_ok {
             self.failed += 1;
@@ -473,6 +511,18 @@ impl Summary<'_> {
             written?;
         }
         Ok(self.arguments.fail_fast && !is_ok)
+    }
+
+    /// Says what went wrong for the clients of a file, if a reader could otherwise miss it.
+    fn end_file(&mut self, file: &str) {
+        let clients = std::mem::take(&mut self.clients);
+        if !self.arguments.quiet && (self.arguments.json || clients.histories == 1) {
+            return;
+        }
+        for line in client_failure_lines(clients, "") {
+            self.progress
+                .suspend(|| print_to_stderr(format_args!("{file}: {line}")));
+        }
     }
 
     /// Writes the JUnit report, if it is asked for.
@@ -537,13 +587,18 @@ pub fn run_all(arguments: &RunArguments) -> io::Result<u8> {
         runs: 0,
         failed: 0,
         first: None,
+        clients: ClientFailures::default(),
         cases: Vec::new(),
     };
 
     let last = scenarios
         .iter()
         .map(|(file, runnable)| match runnable {
-            Runnable::Scenario(scenario) => take_all(file, scenario, &mut records, &mut summary),
+            Runnable::Scenario(scenario) => {
+                let is_last = take_all(file, scenario, &mut records, &mut summary);
+                summary.end_file(file);
+                is_last
+            }
             Runnable::Figure(figure) => {
                 summary.take(file, &RunReport::of_figure(figure, file, arguments))
             }

@@ -1,6 +1,6 @@
 //! Texts for readers with their translations, and the helpers that read and write text.
 //!
-//! This crate does not know Raft.
+//! Of the core, this crate knows only the types for times, which get a language's decimal sign.
 
 pub mod i18n;
 pub mod typed_number;

@@ -2,7 +2,7 @@
 //!
 //! The decimal sign is a point or a comma in every language. A unit may follow, if it measures the same as the field's.
 
-use crate::i18n::{Lang, catalogue};
+use crate::i18n::{Lang, catalogue, decimal_sign, with_decimal_sign};
 
 /// Above this, an `f64` no longer has every whole number.
 const EXACT_MAX: f64 = (1_u64 << 53) as f64;
@@ -79,7 +79,7 @@ pub fn read_number(
     let text = plain_characters(text);
     let (digits, typed_unit) = split_unit(&text);
     // In a field that ends at 3, `1,125` has only one meaning.
-    if let Some(large) = as_thousands(digits)
+    if let Some(large) = as_thousands(digits, lang)
         && unit
             .convert(large.into(), typed_unit)
             .is_some_and(|large| large <= most)
@@ -91,14 +91,17 @@ pub fn read_number(
     number
         .and_then(|number| unit.convert(number, typed_unit))
         .filter(|number| (least..=most).contains(number))
-        .ok_or_else(|| texts.number(least, format!("{most} {}", unit.sign()).trim_end()))
+        .ok_or_else(|| {
+            let most = with_decimal_sign(format_args!("{most} {}", unit.sign()), lang);
+            texts.number(least, most.trim_end())
+        })
 }
 
 /// Like [`read_number`], for a whole number without a unit. It keeps all digits of a seed.
 pub fn read_whole(text: &str, (least, most): (u64, u64), lang: Lang) -> Result<u64, String> {
     let texts = NumberTexts::new(lang);
     let text = plain_characters(text);
-    if let Some(large) = as_thousands(&text) {
+    if let Some(large) = as_thousands(&text, lang) {
         return Err(say_ambiguous(&text, large, texts));
     }
 
@@ -145,11 +148,13 @@ fn split_unit(text: &str) -> (&str, &str) {
 }
 
 /// In `1,500`, the sign may stand before the decimals or after the thousands. The page itself writes numbers such as
-/// `166.667`, but never ends them in 0. So a point leaves a doubt only before such an end. Returns the larger reading.
-fn as_thousands(digits: &str) -> Option<u32> {
+/// `166.667`, but never ends them in 0. So a point, or the language's own sign, leaves a doubt only before such an end.
+/// Returns the larger reading.
+fn as_thousands(digits: &str, lang: Lang) -> Option<u32> {
     let digits = digits.strip_prefix('+').unwrap_or(digits);
     let groups = Vec::from_iter(digits.split(DECIMAL_SIGNS));
-    let is_like_the_page = digits.contains('.') && !digits.ends_with('0');
+    let has_our_sign = digits.contains('.') || digits.contains(&decimal_sign(lang));
+    let is_like_the_page = has_our_sign && !digits.ends_with('0');
     if groups.len() != 2 || !are_thousands(&groups) || is_like_the_page {
         return None;
     }

@@ -1,8 +1,6 @@
 //! The worker, which repeats a scenario with many seeds while the page stays responsive.
 
-use std::sync::Arc;
-
-use flotilla_search::experiment::Experiment;
+use flotilla_search::experiment::{Experiment, OriginalRun};
 use flotilla_simulator::scenario::{self, Scenario};
 use js_sys::Date;
 use wasm_bindgen::JsCast;
@@ -21,7 +19,7 @@ pub(crate) fn serve() {
         move |event: MessageEvent| {
             let text = event.data().as_string().unwrap_or_default();
             if let Ok(scenario) = scenario::parse(&text) {
-                repeat(&Arc::new(scenario), &scope);
+                repeat(&scenario, &scope);
             }
         }
     });
@@ -30,11 +28,12 @@ pub(crate) fn serve() {
     post_message(&scope, "");
 }
 
-fn repeat(scenario: &Arc<Scenario>, scope: &DedicatedWorkerGlobalScope) {
+fn repeat(scenario: &Scenario, scope: &DedicatedWorkerGlobalScope) {
+    let original = OriginalRun::of(scenario);
     let mut experiment = Experiment::new(scenario);
     let mut told = Date::now();
     for seed in 1..=SEEDS {
-        experiment.run(scenario, seed);
+        experiment.repeat(&original, seed);
         if seed == SEEDS || Date::now() - told > TOLD_MILLIS {
             told = Date::now();
             // Serialising numbers and lists cannot fail.

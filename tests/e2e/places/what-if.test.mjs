@@ -83,7 +83,7 @@ walk("a phone shows both runs above each other, each with its result, on one scr
   await button(page, "With CheckQuorum").press("Enter");
   // Only screen readers get the heading about both runs.
   await counts(page.getByRole("status").filter({ hasText: /still stuck/ }), 1);
-  const runs = [["Your run", /^In your run, the cluster is still stuck/], ["With CheckQuorum", /^With the change, the cluster can commit again/]];
+  const runs = [["Your run", /^In your run, the cluster is still stuck/], ["With CheckQuorum", /^With the change, the cluster works again/]];
   for (const [name, result] of runs) {
     const run = region(page, name);
     const lastEntry = run.locator("[data-entry^='5-']").last();

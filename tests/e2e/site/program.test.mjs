@@ -166,11 +166,14 @@ walk("a run repeats with 200 seeds and opens the longest outage", async (page) =
   await counts(page.getByText("about an earlier run"), 0);
 });
 
-walk("200 seeds leave out the runs without a leader to crash, and name their run", async (page) => {
-  await stand(page, 1_000_000, 'title = "Early"\nuntil = "1s"\nstep = [{ at = "200ms", crash = "leader" }]');
+walk("200 seeds say what went wrong, and name their run", async (page) => {
+  // S1 has its own disk, so no other follower can stand in for it.
+  const cluster = 'title = "Slow"\nnodes = 3\nuntil = "2s"\nnode = [{ id = "S1", sync = "2ms" }]';
+  await stand(page, 2_000_000, `${cluster}\nstep = [{ at = "1s", crash = "S1" }, { request = { put = "x", value = "1", node = "S1" } }]`);
   await repeatSeeds(page);
   await page.locator("progress[value='200']").waitFor();
-  await reads(page.locator(".seeds"), /leaves out \d+ runs.*Early, up to 1.*client waiting time.*skipped operations.*elections/s);
+  const parts = /(\d+) of \1 operations failed.*leaves out \d+ runs.*Slow, up to 2 s.*client waiting time.*failed operations.*elections.*0 in every run: skipped/s;
+  await reads(page.locator(".seeds"), parts);
 
   await stand(page, 1_000_000, 'title = "Other"\nnodes = 3');
   await openTab(page, words.seeds);

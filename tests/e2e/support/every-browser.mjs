@@ -83,7 +83,7 @@ export const VISITS = {
     await openRun(tab, url, DEAF_LEADER, 2_000);
     await askWhatIf(tab);
     await tab.press("With CheckQuorum");
-    await reads(tab, /With the change, the cluster can commit again after 0\.\d+ s\.\s+In your run, the cluster is still stuck/);
+    await reads(tab, /With the change, the cluster works again after 0\.\d+ s\.\s+In your run, the cluster is still stuck/);
     await tab.press(/^All differences/);
     await reads(tab, /the highest term is/);
   },

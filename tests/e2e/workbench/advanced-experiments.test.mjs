@@ -107,7 +107,7 @@ walk("the metrics show what the crash of the leader costs", async (page) => {
   const dashboard = page.locator(".dashboard");
   await isSeen(dashboard.locator(".metrics-ticks"));
   await reads(dashboard, /crash S3/);
-  await reads(page.locator(".metrics-summary"), /^Once, for \d+.ms, nothing could be committed\./);
+  await reads(page.locator(".metrics-summary"), /^The cluster had one outage, of \d+.ms\./);
   await counts(dashboard.locator(".standstill"), 1);
   const gap = dashboard.locator(".standstill").first();
   const length = parseInt(await gap.innerText());

@@ -228,13 +228,13 @@ walk("metrics can be read, followed and copied", async (page) => {
   await says(/\ss\. Leader: S\d, term 1\./);
   // Just after the crash nobody can commit.
   await page.mouse.move(x + 0.54 * width, y + 60);
-  await says(/Nothing could be committed\. Leader: no leader\./);
+  await says(/The cluster had an outage\. Leader: no leader\./);
   await page.mouse.down();
   await page.mouse.up();
   await isAt(page, 1_080_000, 20_000);
   await plots.focus();
   await page.keyboard.press("Home");
-  await says(/^From 0\ss to 0\.04\ss/);
+  await says(/^From 0\ss to 0\.1\ss/);
   await button(metrics, words.zoomIn).click();
   await reads(metrics.locator(".dashboard .metrics-ticks"), /^0\D[^]*1\.\d+/);
   await button(metrics, words.copyCsv).click();

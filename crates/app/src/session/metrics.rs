@@ -4,7 +4,9 @@
 use std::rc::Rc;
 
 use flotilla_raft::{MessageKind, Time};
-use flotilla_simulator::metrics::{BinnedMetrics, LastBin, Metric, Metrics, Total, totals_csv};
+use flotilla_simulator::metrics::{
+    BinnedMetrics, CELL, LastBin, Metric, Metrics, Total, totals_csv,
+};
 use flotilla_simulator::scenario::Verb;
 use flotilla_timeline::{BranchId, Moment, Timeline};
 
@@ -14,6 +16,10 @@ use crate::session::view::MetricsView;
 const SHOWN_MS: f64 = 200.0;
 /// The approximate maximum number of bins in a plot.
 const BINS: u64 = 80;
+/// The cells of a bin in which a usual load has enough writes for a steady rate.
+const STEADY_WIDTH: u32 = 10;
+/// A plot of a load has narrower bins only if it would otherwise have fewer than about so many.
+const FEWEST_BINS: u64 = 25;
 
 #[derive(Default)]
 pub(crate) struct MetricsCache {
@@ -73,18 +79,18 @@ impl MetricsCache {
             }
         }
 
-        let resolution = branch.metrics().resolution(Metrics::cell(edges.0));
-        let width = width(Time(edges.1.since(edges.0).as_micros())).max(resolution);
         let plot = match self.plot.take() {
-            Some((id, plot)) if id == branch.id() && plot.width() == width => plot,
-            _ => BinnedMetrics::of(width),
+            Some((id, plot)) if id == branch.id() => plot,
+            _ => BinnedMetrics::default(),
         };
         let (_, plot) = self.plot.insert((branch.id(), plot));
 
-        // The growth in the first bin is measured against the bin before it.
-        let first = (Metrics::cell(edges.0) / width).saturating_sub(1) * width;
-        let cells = first..=Metrics::cell(edges.1);
-        let complete = plot.make(branch.metrics(), cells, branch.end().at, last_bin);
+        let end = branch.end().at;
+        let cells = Metrics::cell(edges.0)..=Metrics::cell(edges.1);
+        let bin_edges = branch
+            .metrics()
+            .bin_edges(cells, bin_width(timeline, edges), end);
+        let complete = plot.make(branch.metrics(), &bin_edges, end, last_bin);
 
         let whole = self.within.is_none();
         let view = Rc::new(metrics_view(timeline, plot, edges, whole, complete));
@@ -107,25 +113,14 @@ fn metrics_view(
     let end = timeline.branch().end().at;
     let stood_still = timeline.time_without_commits();
 
-    // The bin before the range is not drawn.
-    let mut bins = plot.bins().to_vec();
-    let has_before = Metrics::cell(from) / plot.width() > plot.first() && !bins.is_empty();
-    let before = has_before.then(|| bins.remove(0));
-
     MetricsView {
-        bins,
-        first: plot.first() + u32::from(before.is_some()),
-        before,
+        bins: plot.bins().to_vec(),
         from,
         whole,
-        width: plot.width(),
+        usual_bin: CELL * bin_width(timeline, (from, axis)).into(),
         end,
         axis,
-        has_load: run
-            .script()
-            .steps
-            .iter()
-            .any(|step| matches!(step.verb, Verb::Load(_))),
+        has_load: has_load(timeline),
         complete,
         totals: Total::ALL
             .into_iter()
@@ -146,13 +141,28 @@ fn metrics_view(
     }
 }
 
-/// Returns the cells per bin: 1, 2 or 5 times a power of ten.
-fn width(axis: Time) -> u32 {
+fn has_load(timeline: &Timeline) -> bool {
+    let mut steps = timeline.run().script().steps.iter();
+    steps.any(|step| matches!(step.verb, Verb::Load(_)))
+}
+
+/// The cells of a usual bin between these times.
+fn bin_width(timeline: &Timeline, (from, until): (Time, Time)) -> u32 {
+    let axis = Time(until.since(from).as_micros());
+    let mut narrowest = timeline.branch().metrics().resolution(Metrics::cell(from));
+    if has_load(timeline) {
+        narrowest = narrowest.max(width(axis, FEWEST_BINS).min(STEADY_WIDTH));
+    }
+    width(axis, BINS).max(narrowest)
+}
+
+/// Returns the cells per bin that give at most so many bins: 1, 2 or 5 times a power of ten.
+fn width(axis: Time, bins: u64) -> u32 {
     let cells = u64::from(Metrics::cell(axis)) + 1;
     let mut unit = 1;
     loop {
         let round = [1, 2, 5].map(|of| of * unit);
-        if let Some(&width) = round.iter().find(|&&width| cells.div_ceil(width) <= BINS) {
+        if let Some(&width) = round.iter().find(|&&width| cells.div_ceil(width) <= bins) {
             return u32::try_from(width).unwrap_or(u32::MAX);
         }
         unit *= 10;
@@ -166,7 +176,7 @@ mod tests {
     #[test]
     fn limits_number_of_bins() {
         for (seconds, cells) in [(0, 1), (1, 1), (3, 2), (60, 50), (3_600, 5_000)] {
-            assert_eq!(width(Time(seconds * 1_000_000)), cells);
+            assert_eq!(width(Time(seconds * 1_000_000), BINS), cells);
         }
     }
 }

@@ -23,11 +23,11 @@ pub enum RunFact {
     Linearizable(bool),
     /// The end of the scenario, if a copy of the run that goes on from there violates liveness.
     Liveness(Option<Time>),
-    /// Nothing can be committed, and that has lasted so long.
+    /// A standstill is under way, and has lasted so long.
     StillStuck(Span),
     /// The cluster can commit, after these standstills.
     CanCommit(Standstills),
-    /// The total time in which nothing could be committed.
+    /// The total time of the standstills.
     StoodStill(Span),
     ServedLoad(u64),
     NewLeaders(u64),

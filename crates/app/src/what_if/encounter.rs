@@ -2,7 +2,7 @@
 
 use flotilla_explain::Run;
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::{Links, NodeSelector, NodeWord, Selector, Step, Target, Verb};
+use flotilla_simulator::scenario::{NodeSelector, Step, Verb};
 use flotilla_simulator::sim::Server;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
@@ -114,23 +114,15 @@ impl Encounter {
 
 /// A word such as "leader" finds its server in each run, and so names none.
 fn named_servers(verb: &Verb) -> Vec<NodeId> {
-    let selectors: Vec<Selector> = match verb.clone().target() {
-        // A client stands in its place, whatever role its neighbour has.
-        _ if verb.is_client_step() => Vec::new(),
-        Target::Nodes(nodes) => vec![nodes.clone()],
-        Target::Node(node) => vec![(*node).into()],
-        Target::Groups(groups) => groups.clone(),
-        Target::Links(Links::Direction { from, to } | Links::Between(from, to)) => {
-            vec![from.clone(), to.clone()]
-        }
-        Target::Messages(messages) => messages.from.iter().chain(&messages.to).cloned().collect(),
-        Target::Nobody => Vec::new(),
-    };
+    // A client stands in its place, whatever role its neighbour has.
+    if verb.is_client_step() {
+        return Vec::new();
+    }
 
     let mut named = Vec::new();
-    for word in selectors.into_iter().flat_map(|selector| selector.0) {
-        if let NodeWord::One(NodeSelector::Node(id)) = word {
-            named.push(id);
+    for word in verb.clone().servers_mut() {
+        if let NodeSelector::Node(id) = word {
+            named.push(*id);
         }
     }
     named

@@ -1,7 +1,7 @@
 //! Tells the effect of a change from chance: repeats a comparison with all actions a little later.
 
-use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::{Scenario, Verb};
+use flotilla_raft::Span;
+use flotilla_simulator::scenario::Scenario;
 
 use super::contrast::{ComparedOutcomes, Contrast, Gravity};
 use super::{ComparedSide, RunChange, Survey};
@@ -176,17 +176,10 @@ impl TimingCheck {
 
 /// Moves every time of the script: those of its steps, the ends of its loads and random faults, and its own end.
 fn shifted(script: &Scenario, shift: Span) -> Scenario {
-    let postpone = |time: &mut Time| *time = *time + shift;
-
     let mut script = script.clone();
-    postpone(&mut script.until);
+    script.until = script.until + shift;
     for step in &mut script.steps {
-        postpone(&mut step.at);
-        if let Verb::Load(load) = &mut step.verb {
-            postpone(&mut load.until);
-        } else if let Verb::Chaos { until, .. } = &mut step.verb {
-            postpone(until);
-        }
+        step.move_to(step.at + shift);
     }
     script
 }

@@ -33,6 +33,7 @@ mod links;
 mod log_marks;
 mod marking;
 mod memory;
+mod metrics;
 mod outcomes;
 mod path;
 mod pauses;

@@ -9,9 +9,10 @@ use flotilla_timeline::share::{SharedRun, encode};
 use serde::{Deserialize, Serialize};
 
 use super::vary::{SettingValues, settings_text};
+use crate::run::client_failure_lines;
 
 /// The version of Flotilla that last changed what a quantity means.
-const DEFINITIONS: &str = "0.2";
+const DEFINITIONS: &str = "0.3";
 
 /// The definitions of a saved result that names none.
 fn first_definitions() -> String {
@@ -192,13 +193,14 @@ impl Measurement {
         })
     }
 
-    /// A line for the failed runs and one for those that are left out, if there are any.
+    /// Lines for the failed runs, those that are left out, and the clients' failures, if there are any.
     pub(crate) fn failures(&self) -> impl Iterator<Item = String> {
         let Experiment {
             failed,
             first_failed,
             left_out,
             first_left_out,
+            clients,
             ..
         } = self.experiment;
         let with = self.with_settings();
@@ -207,7 +209,8 @@ impl Measurement {
         let left_out = first_left_out.map(|seed| {
             format!("left out of the figures{with}, because a step could not happen: {left_out} (first: seed {seed})")
         });
-        failed.into_iter().chain(left_out)
+        let clients = client_failure_lines(clients.unwrap_or_default(), &with);
+        failed.into_iter().chain(left_out).chain(clients)
     }
 
     /// A link to the run with this seed; empty if the scenario is too large for one.

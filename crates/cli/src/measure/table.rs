@@ -17,7 +17,7 @@ const MAXIMUM: u64 = 1_000;
 pub const LOWER_BOUND: &str =
     "≥ marks a lower bound, because a run ended or a client gave up during the wait:";
 /// The columns of `--csv`. New ones go to the end, so that none moves.
-const COLUMNS: [&str; 17] = [
+const COLUMNS: [&str; 18] = [
     "file",
     "settings",
     "quantity",
@@ -35,6 +35,7 @@ const COLUMNS: [&str; 17] = [
     "lower_bounds",
     "unfinished_runs",
     "definitions",
+    "not_linearizable",
 ];
 
 pub fn value_text(value: u64, unit: Unit) -> String {
@@ -51,7 +52,7 @@ pub fn tables(measurements: &[Measurement]) -> impl Iterator<Item = &[Measuremen
 }
 
 /// The lines above a table: its old definitions, the settings with another number of runs than its heading gives, and
-/// its failed runs.
+/// its failures.
 pub fn caveats(table: &[Measurement]) -> impl Iterator<Item = String> {
     let definitions = table.first().and_then(Measurement::other_definitions);
     let other_runs = table.iter().filter_map(move |measurement| {
@@ -83,7 +84,16 @@ pub fn text(
         let mut rows = vec![titles.map(str::to_owned).to_vec()];
         let mut has_difference = false;
         let mut unfinished = Vec::new();
+        let mut zeros = Vec::new();
         for (place, reference) in first.measured().enumerate() {
+            let mut variants = measurements
+                .iter()
+                .filter_map(|it| it.measured().nth(place));
+            if variants.all(|measured| measured.values.is_always_zero()) {
+                zeros.push(on_one_line(&reference.name));
+                continue;
+            }
+
             for (variant, measurement) in measurements.iter().enumerate() {
                 let Some(measured) = measurement.measured().nth(place) else {
                     continue;
@@ -105,6 +115,9 @@ pub fn text(
         }
 
         aligned(&mut out, &rows)?;
+        if !zeros.is_empty() {
+            writeln!(out, "0 in every run: {}", zeros.join(", "))?;
+        }
         if has_difference {
             writeln!(
                 out,
@@ -192,6 +205,7 @@ struct QuantityRow {
     failed: u64,
     left_out: u64,
     unfinished: Option<UnfinishedWaits>,
+    not_linearizable: Option<u64>,
 }
 
 #[derive(Serialize)]
@@ -243,6 +257,10 @@ impl QuantityRow {
             unfinished: values
                 .unfinished_runs()
                 .map(|runs| UnfinishedWaits { runs, lower_bounds }),
+            not_linearizable: measurement
+                .experiment
+                .clients
+                .map(|clients| clients.not_linearizable),
         }
     }
 }

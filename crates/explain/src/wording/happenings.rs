@@ -5,7 +5,7 @@ use flotilla_simulator::sim::{
     HOLD, Happening, IntermittentStep, LossCause, MessageHead, MessageSummary, NetworkConditions,
     NodeChange, Probability, ReadFrom,
 };
-use flotilla_text::i18n::{Lang, list, paragraph, say, text};
+use flotilla_text::i18n::{Lang, list, paragraph, say, text, with_decimal_sign};
 use itertools::join;
 
 use super::Say;
@@ -269,7 +269,7 @@ fn link(from: NodeId, to: NodeId, conditions: Option<NetworkConditions>, lang: L
             to
         );
     };
-    let latency = latency(conditions);
+    let latency = latency(conditions, lang);
     let loss = percent(conditions.loss);
     say!(
         lang,
@@ -285,7 +285,7 @@ fn network(conditions: NetworkConditions, lang: Lang) -> String {
     let mut sentences = vec![say!(
         lang,
         "The network now has a latency of {latency} and a loss of {percent} %.",
-        latency = latency(conditions),
+        latency = latency(conditions, lang),
         percent = percent(conditions.loss)
     )];
     if conditions.duplicate.numerator() > 0 {
@@ -298,12 +298,12 @@ fn network(conditions: NetworkConditions, lang: Lang) -> String {
     paragraph(sentences, lang)
 }
 
-fn latency(conditions: NetworkConditions) -> String {
+fn latency(conditions: NetworkConditions, lang: Lang) -> String {
     let (low, high) = conditions.latency;
     if low == high {
-        Span(low).to_string()
+        with_decimal_sign(Span(low), lang)
     } else {
-        format!("{}–{}", Span(low), Span(high))
+        with_decimal_sign(format_args!("{}–{}", Span(low), Span(high)), lang)
     }
 }
 

@@ -5,7 +5,9 @@ use std::fmt::Display;
 use flotilla_raft::{MembershipChange, NodeId, NodeSet, Policy, Rule, Span, Time};
 use flotilla_simulator::check::{Contradiction, Count, Detail};
 use flotilla_simulator::sim::{ClientLetter, Probability, Sender, Unwritten, World};
-use flotilla_text::i18n::{Lang, Placeholder, PluralCount, list, list_with_and, say};
+use flotilla_text::i18n::{
+    Lang, Placeholder, PluralCount, list, list_with_and, say, with_decimal_sign,
+};
 
 use super::rules::say_rule;
 use super::{Lapse, Line, Reason, Rounded, Say, ServerGroup, names, percent, quorum, share};
@@ -221,8 +223,8 @@ impl Placeholder for InWords<Span> {
 }
 
 impl Placeholder for InWords<Probability> {
-    fn in_lang(&self, _: Lang) -> impl Display {
-        format!("{} %", percent(self.0))
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        with_decimal_sign(format_args!("{} %", percent(self.0)), lang)
     }
 }
 

@@ -15,6 +15,6 @@ pub trait Rounded {
     where
         Self: Sized,
     {
-        with_decimal_sign(&self.rounded(), lang)
+        with_decimal_sign(self.rounded(), lang)
     }
 }

@@ -117,6 +117,11 @@ impl Distribution {
         self.largest
     }
 
+    /// `true` if there are values, and all are 0.
+    pub const fn is_always_zero(&self) -> bool {
+        matches!(self.largest, Some((0, _)))
+    }
+
     /// The smallest rounded value that at least `thousandths` of all values do not exceed.
     pub fn quantile(&self, thousandths: u64) -> Option<u64> {
         let rank = self.rank(thousandths);

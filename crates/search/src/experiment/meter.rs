@@ -1,11 +1,11 @@
 //! Measures the quantities of one run while it advances.
 
 use flotilla_raft::{Body, NodeSet, Payload, Span, Time};
-use flotilla_simulator::metrics::Total;
+use flotilla_simulator::metrics::{Total, ends_wait};
 use flotilla_simulator::scenario::{Expectation, RunState, all_hold};
 use flotilla_simulator::sim::kv::{Operation, SharedCommand};
 use flotilla_simulator::sim::{
-    Happening, MessageHead, MessageSummary, OperationStep, Server, World,
+    Happening, MessageHead, MessageSummary, OperationRecord, OperationStep, Server, World,
 };
 
 use super::Quantity;
@@ -128,13 +128,14 @@ impl RunMeter {
     }
 
     fn observe_operation(&mut self, number: u64, step: OperationStep, world: &World) {
-        let waited = || world.operation(number)?.waited();
-        match step {
-            OperationStep::Ok | OperationStep::Failed => {
-                self.add(Quantity::ClientWaits, waited().map(Span::as_micros));
-            }
-            OperationStep::Unknown => self.add_unfinished(Quantity::ClientWaits, waited()),
-            _ => {}
+        if !ends_wait(world, number, step) {
+            return;
+        }
+        let waited = world.operation(number).and_then(OperationRecord::waited);
+        if step == OperationStep::Unknown {
+            self.add_unfinished(Quantity::ClientWaits, waited);
+        } else {
+            self.add(Quantity::ClientWaits, waited.map(Span::as_micros));
         }
     }
 
@@ -165,12 +166,14 @@ impl RunMeter {
 
         let leaderless = self.leader.absent_since.map(|since| now.since(since));
         self.add_unfinished(Quantity::WithoutLeader, leaderless);
-        self.add_unfinished(Quantity::WithoutCommits, tallies.standstills(now).ongoing);
-        let open = world.open_operations();
-        self.add_unfinished(
-            Quantity::ClientWaits,
-            open.map(|record| now.since(record.asked)),
-        );
+        let standstills = tallies.standstills(now);
+        self.add_unfinished(Quantity::WithoutCommits, standstills.ongoing);
+        let open = world
+            .open_operations()
+            .map(|record| now.since(record.asked));
+        let overdue =
+            open.filter(|&waited| standstills.makes_overdue(waited, world.proxy().timeout));
+        self.add_unfinished(Quantity::ClientWaits, overdue);
 
         self.add(Quantity::Elections, [total(Total::Elections)]);
         self.add(Quantity::Terms, [terms.max().unwrap_or_default()]);
@@ -179,6 +182,7 @@ impl RunMeter {
         self.add(Quantity::Unfinished, [total(Total::Waiting)]);
         self.add(Quantity::Unknown, [total(Total::Unknown)]);
         self.add(Quantity::Skipped, [total(Total::Skipped)]);
+        self.add(Quantity::Failed, [total(Total::Failed)]);
 
         let stretches = self.stretches.into_iter().map(move |stretch| {
             let mut values = RunValues {

@@ -1,17 +1,20 @@
 //! Runs one scenario with many seeds and measures each run: how long the cluster has no leader, how long clients wait,
 //! and what a committed entry costs.
 
-mod any_seed;
+mod client_failures;
 mod distribution;
 mod meter;
+mod original_run;
+mod stand_ins;
 
 use std::sync::Arc;
 
-pub use any_seed::for_any_seed;
+pub use client_failures::ClientFailures;
 pub use distribution::Distribution;
 use flotilla_simulator::scenario::{Advance, BareRun, Scenario};
 use flotilla_text::i18n::{Lang, text};
 use meter::RunMeter;
+pub use original_run::{OriginalRun, RepeatedScript};
 use serde::{Deserialize, Serialize};
 
 /// The unit of a quantity's values.
@@ -61,9 +64,9 @@ macro_rules! quantities {
 quantities! {
     WithoutLeader: Time, "without leader", "the time from the loss of a leader until there is a new one",
         text!("without a leader");
-    WithoutCommits: Time, "without commits", "the length of each outage, in which no leader reaches a quorum or its entries stay uncommitted",
+    WithoutCommits: Time, "without commits", "the length of each outage, in which no leader reaches a quorum, or its writes or reads get no further",
         text!("without commits");
-    ClientWaits: Time, "client waits", "the time from the moment at which an operation is asked for until its reply",
+    ClientWaits: Time, "client waits", "the time from the moment at which an operation is asked for until its reply, unless that is a refusal",
         text!("client waiting time");
     Elections: Count, "elections", "the number of elections started in a run",
         text!("elections");
@@ -79,6 +82,8 @@ quantities! {
         text!("unknown outcomes");
     Skipped: Count, "skipped", "operations that a load never sent, because their client had too many waiting",
         text!("skipped operations");
+    Failed: Count, "failed", "operations that were refused, or found another value than they expected",
+        text!("failed operations");
 }
 
 /// The results of all runs of one scenario.
@@ -89,12 +94,14 @@ pub struct Experiment {
     pub failed: u64,
     /// The smallest seed of a failed run.
     pub first_failed: Option<u64>,
-    /// Number of failed runs in which a step could not happen. Each is another experiment, so `measured` lacks them.
+    /// Number of runs in which a step could not happen. Each is another experiment, so `measured` lacks them.
     #[serde(default)]
     pub left_out: u64,
     /// The smallest seed of such a run.
     #[serde(default)]
     pub first_left_out: Option<u64>,
+    /// Covers the runs that are not left out. `None` for a saved result that does not tell.
+    pub clients: Option<ClientFailures>,
     /// A distribution for each [`Quantity`], and then for each of the scenario's `[[measure]]` tables.
     pub measured: Vec<Distribution>,
 }
@@ -108,6 +115,7 @@ impl Experiment {
             first_failed: None,
             left_out: 0,
             first_left_out: None,
+            clients: Some(ClientFailures::default()),
             measured: vec![Distribution::default(); quantities],
         }
     }
@@ -126,20 +134,41 @@ impl Experiment {
         }
         run.rest_until(until);
 
-        self.runs += 1;
         if !run.is_ok() {
             self.failed += 1;
             self.first_failed = first(self.first_failed, Some(seed));
         }
         if run.has_impossible_step() {
-            self.left_out += 1;
-            self.first_left_out = first(self.first_left_out, Some(seed));
-            return;
+            return self.leave_out(seed);
         }
+
+        self.runs += 1;
+        self.join_clients(Some(ClientFailures::of(&run)));
         for (measured, values) in self.measured.iter_mut().zip(meter.end(&run)) {
             measured.add(&values.all, seed);
             measured.mark_unfinished(&values.unfinished);
         }
+    }
+
+    /// Like [`run`](Self::run), but each step meets a server in the role that it met in the original run.
+    pub fn repeat(&mut self, original: &OriginalRun, seed: u64) {
+        let RepeatedScript { scenario, is_whole } = original.with_seed(seed);
+        if is_whole {
+            self.run(&Arc::new(scenario), seed);
+        } else {
+            self.leave_out(seed);
+        }
+    }
+
+    fn leave_out(&mut self, seed: u64) {
+        self.runs += 1;
+        self.left_out += 1;
+        self.first_left_out = first(self.first_left_out, Some(seed));
+    }
+
+    fn join_clients(&mut self, other: Option<ClientFailures>) {
+        let both = self.clients.zip(other);
+        self.clients = both.map(|(own, other)| own.joined(other));
     }
 
     /// The number of runs behind the figures.
@@ -154,6 +183,7 @@ impl Experiment {
         self.first_failed = first(self.first_failed, other.first_failed);
         self.left_out += other.left_out;
         self.first_left_out = first(self.first_left_out, other.first_left_out);
+        self.join_clients(other.clients);
         for (own, other) in self.measured.iter_mut().zip(&other.measured) {
             own.join(other);
         }

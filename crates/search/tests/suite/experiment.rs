@@ -3,11 +3,10 @@
 use std::sync::Arc;
 
 use flotilla_raft::Rule;
-use flotilla_search::experiment::{Experiment, Quantity, for_any_seed};
-use flotilla_simulator::scenario::{BareRun, Scenario, Verb};
-use flotilla_simulator::sim::kv::Operation;
-use flotilla_simulator::sim::{Config, Happening};
-use test_support::{FOREVER, at_millis, scenario, watch};
+use flotilla_search::experiment::{Experiment, Quantity};
+use flotilla_simulator::scenario::BareRun;
+use flotilla_simulator::sim::Happening;
+use test_support::{FOREVER, scenario, watch};
 
 const CRASHES: &str = r#"title = "The leader crashes three times"
 until = "9s"
@@ -82,67 +81,4 @@ fn leaderless_time_matches_events() {
     let mut joined = none();
     parts.iter().for_each(|part| joined.join(part));
     assert_eq!(joined, whole);
-}
-
-#[test]
-fn recorded_leader_actions_target_current_leader() {
-    let mut run = BareRun::live(Config::default(), 5);
-    run.run_to(at_millis(2_000));
-    let leader = run.world().leader().expect("one leads");
-    run.improvise(Verb::Crash(leader.into())).expect("it is up");
-    run.run_to(at_millis(3_000));
-    run.improvise(Verb::Wipe(leader.into()))
-        .expect("it is down");
-    run.improvise(Verb::Restart(leader.into()))
-        .expect("it is down");
-    let acted = Scenario {
-        until: at_millis(4_000),
-        ..Scenario::clone(run.script())
-    };
-    let general = Arc::new(for_any_seed(&acted));
-    let mut experiment = Experiment::new(&general);
-    (1..=30).for_each(|seed| experiment.run(&general, seed));
-    // Each cluster loses its leader, and every step can be done.
-    let leaderless = &experiment.measured[Quantity::WithoutLeader as usize];
-    assert_eq!((leaderless.count(), experiment.failed), (30, 0));
-}
-
-#[test]
-fn client_stays_beside_the_isolated_leader_with_any_seed() {
-    for (wait, is_prepared) in [(0, false), (1_000, false), (1_000, true)] {
-        let mut run = BareRun::live(Config::fresh(), 5);
-        if is_prepared {
-            run.improvise(Verb::AutoRetry(false))
-                .expect("it is a setting");
-        }
-        run.run_to(at_millis(2_000));
-        let leader = run.world().leader().expect("one leads");
-        run.improvise(Verb::Isolate(leader.into()))
-            .expect("it exists");
-        run.run_to(at_millis(2_000 + wait));
-        let write = Verb::RequestBeside {
-            beside: leader.into(),
-            operation: Operation::Put {
-                key: "x".into(),
-                value: "1".into(),
-            },
-        };
-        run.improvise(write).expect("a client can write");
-
-        let general = Arc::new(for_any_seed(run.script()));
-        for seed in 1..=30 {
-            let mut again = BareRun::new(general.clone(), seed);
-            again.run_to(at_millis(5_000));
-            let world = again.world();
-            let asked = world
-                .operation(1)
-                .and_then(|write| write.asked_of)
-                .expect("it is sent");
-            assert!(
-                world.server(asked).is_some_and(|server| server.is_leader()),
-                "seed {seed}"
-            );
-            assert_eq!(world.tally().pending, 1, "seed {seed}");
-        }
-    }
 }

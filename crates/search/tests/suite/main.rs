@@ -2,3 +2,4 @@
 
 mod experiment;
 mod hunt;
+mod other_seeds;

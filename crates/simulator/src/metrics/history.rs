@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use flotilla_raft::{MessageKind, NodeId, Span, Term, Time};
 
-use super::latency::{Sample, TimedWait};
+use super::latency::{Sample, TimedWait, ends_wait};
 use super::series::{Latencies, Series};
 use super::service::{ServiceHistory, follower_lag};
 use super::standstill::Standstills;
@@ -93,7 +93,7 @@ impl Metric {
 pub enum Latency {
     /// From a leader's append of an entry to its commitment.
     Commit,
-    /// From the moment at which an operation is asked for to its reply, also to a refusal.
+    /// From the moment at which an operation is asked for to its reply. A refused operation has none.
     Operation,
 }
 
@@ -120,7 +120,7 @@ impl Metrics {
             series: std::array::from_fn(|_| Series::default()),
             commits: Latencies::default(),
             operations: Latencies::default(),
-            service: ServiceHistory::new(tallies),
+            service: ServiceHistory::new(world, tallies),
             current: [0; Metric::COUNT],
             current_cell: Self::cell(world.now()),
             changed: 0,
@@ -163,7 +163,7 @@ impl Metrics {
                 Happening::Lost(..) => changed.lost = true,
                 Happening::Operation { number, step } => {
                     changed.operations = true;
-                    self.note_operation(*number, *step, world.now());
+                    self.note_operation(world, *number, *step);
                 }
                 _ => {}
             }
@@ -172,13 +172,16 @@ impl Metrics {
         self.update(world, tallies, changed);
     }
 
-    fn note_operation(&mut self, number: u64, step: OperationStep, now: Time) {
+    fn note_operation(&mut self, world: &World, number: u64, step: OperationStep) {
+        let now = world.now();
         match step {
             OperationStep::Asked(_) => _ = self.service.open.insert(number, now),
             OperationStep::Ok | OperationStep::Failed | OperationStep::Unknown => {
                 let asked = self.service.open.remove(&number).unwrap_or(now);
-                let wait = TimedWait::new(now.since(asked), step == OperationStep::Unknown);
-                self.operations.push(Self::cell(now), wait);
+                if ends_wait(world, number, step) {
+                    let wait = TimedWait::new(now.since(asked), step == OperationStep::Unknown);
+                    self.operations.push(Self::cell(now), wait);
+                }
             }
             _ => {}
         }
@@ -193,9 +196,7 @@ impl Metrics {
             *current = series.last();
         }
         self.service.truncate(cell, world, tallies);
-        let tally = world.tally();
-        self.operations
-            .truncate((tally.ok + tally.failed + tally.unknown) as usize);
+        self.operations.truncate(tallies.ended_waits);
         self.commits.truncate(tallies.commits.timed as usize);
         self.update_all(world, tallies);
     }
@@ -306,11 +307,17 @@ impl Metrics {
         self.before_cell(metric, to) - self.before_cell(metric, from)
     }
 
-    fn before_cell(&self, metric: Metric, cell: u32) -> u32 {
+    pub(super) fn before_cell(&self, metric: Metric, cell: u32) -> u32 {
         match cell {
             0 => 0,
             cell => self.at(metric, cell - 1),
         }
+    }
+
+    /// Number of writes whose clients learned before a cell that they are saved.
+    pub(super) fn saved_before(&self, cell: u32) -> u32 {
+        let saved = &self.service.saved_writes;
+        cell.checked_sub(1).map_or(0, |cell| saved.at(cell))
     }
 
     /// The cell of the last event.
@@ -340,10 +347,15 @@ impl Metrics {
         }
     }
 
-    /// The waits so far of the operations that are open at the branch's `end`.
+    /// The waits so far of the operations that are overdue at the branch's `end`.
     pub(super) fn open_waits(&self, end: Time) -> impl Iterator<Item = Sample> {
+        let standstills = self.standstills(end);
+        let timeout = self.service.timeout;
         let asked = self.service.open.values();
-        asked.map(move |&asked| TimedWait::new(end.since(asked), true).into())
+        asked
+            .map(move |&asked| end.since(asked))
+            .filter(move |&waited| standstills.makes_overdue(waited, timeout))
+            .map(|waited| TimedWait::new(waited, true).into())
     }
 
     /// The standstills of the branch, which ends at `end`.

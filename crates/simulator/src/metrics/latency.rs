@@ -2,6 +2,19 @@
 
 use flotilla_raft::Span;
 
+use crate::sim::{OperationRecord, OperationStep, World};
+
+/// `true` if this step of the operation with this number ends a wait that counts.
+pub fn ends_wait(world: &World, number: u64, step: OperationStep) -> bool {
+    match step {
+        OperationStep::Ok | OperationStep::Unknown => true,
+        OperationStep::Failed => !world
+            .operation(number)
+            .is_some_and(OperationRecord::is_refused),
+        _ => false,
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TimedWait {
     pub micros: u32,

@@ -5,6 +5,7 @@
 //! time in which it changed. [`BinnedMetrics`] summarises a part of that history for a plot.
 
 mod availability;
+mod bin_edges;
 mod commits;
 mod csv;
 mod firings;
@@ -21,7 +22,7 @@ pub use availability::can_commit;
 pub use csv::{MetricsCsv, totals_csv};
 pub use firings::Firings;
 pub use history::{CELL, Latency, Metric, Metrics};
-pub use latency::{Percentiles, Sample, TimedWait};
+pub use latency::{Percentiles, Sample, TimedWait, ends_wait};
 pub use line::{FigureBox, FigureLine, LineResult};
 pub use plot::{Bin, BinnedMetrics, LastBin};
 pub use standstill::Standstills;

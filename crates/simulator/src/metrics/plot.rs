@@ -1,6 +1,6 @@
-//! Summarises a part of a branch's metrics in bins of equal width.
+//! Summarises a part of a branch's metrics in bins.
 
-use std::ops::RangeInclusive;
+use std::ops::Range;
 
 use flotilla_raft::Time;
 
@@ -13,10 +13,13 @@ const WORK: usize = 8_000;
 /// The metrics of a number of consecutive cells.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bin {
+    pub cells: Range<u32>,
+    /// The values at the start of the bin.
+    before: [u32; Metric::COUNT],
     values: [u32; Metric::COUNT],
     /// Latencies of the entries that were committed in the bin.
     pub commit: Option<Percentiles>,
-    /// Latencies of the operations that ended in the bin. The last bin of a branch also has the open ones.
+    /// Latencies of the operations that ended in the bin. The last bin of a branch also has the overdue ones.
     pub operation: Option<Percentiles>,
     /// Number of writes whose clients learned in the bin that they are saved.
     pub saved_writes: u32,
@@ -34,17 +37,23 @@ impl Bin {
         }
         let work = latencies[0].len() + latencies[1].len();
         let [commit, operation] = latencies.map(Percentiles::of);
+
+        let mut before = [0; Metric::COUNT];
         let mut values = [0; Metric::COUNT];
         for metric in Metric::all() {
-            values[metric.place()] = metrics.at(metric, to - 1);
+            before[metric.place()] = metrics.before_cell(metric, from);
+            values[metric.place()] = metrics.before_cell(metric, to);
         }
-        let saved = &metrics.service.saved_writes;
-        let saved_before = from.checked_sub(1).map_or(0, |cell| saved.at(cell));
+
         let bin = Self {
+            cells: from..to,
+            before,
             values,
             commit,
             operation,
-            saved_writes: saved.at(to - 1).saturating_sub(saved_before),
+            saved_writes: metrics
+                .saved_before(to)
+                .saturating_sub(metrics.saved_before(from)),
             lag: metrics.service.lag.at(to - 1),
         };
         (bin, work)
@@ -55,15 +64,13 @@ impl Bin {
         self.values[metric.place()]
     }
 
-    /// The growth of a count since the end of the previous bin. The first bin has none.
-    pub fn increase(&self, metric: Metric, previous: Option<&Self>) -> u32 {
-        let before = previous.map_or(0, |previous| previous.value(metric));
-        self.value(metric).saturating_sub(before)
+    /// The growth of a count in the bin.
+    pub const fn increase(&self, metric: Metric) -> u32 {
+        self.value(metric)
+            .saturating_sub(self.before[metric.place()])
     }
 }
 
-/// Largest number of complete bins that are kept.
-const KEPT: usize = 512;
 /// With [`LastBin::Near`], the last bin may lack 1/64 of its time.
 const LACKING: u32 = 64;
 
@@ -75,70 +82,33 @@ pub enum LastBin {
     Near,
 }
 
-/// Bins of one branch. They are computed on demand, and complete ones are kept.
-#[derive(Clone, Debug)]
+/// Bins of one branch. A bin is computed only if the last call of [`make`](Self::make) did not have it.
+#[derive(Clone, Default, Debug)]
 pub struct BinnedMetrics {
-    /// Number of cells in a bin.
-    width: u32,
-    /// Complete bins, sorted by their positions in the branch.
-    complete: Vec<(u32, Bin)>,
-    /// The last incomplete bin, with its position and the cell at which it was computed.
-    growing: Option<(u32, u32, Bin)>,
-    /// The position of the first element of `bins`.
-    first: u32,
-    /// The bins of the last call of [`make`](Self::make).
     bins: Vec<Bin>,
+    /// The end of the branch when the last of the bins was computed.
+    known_until: Time,
 }
 
 impl BinnedMetrics {
-    /// `width` is the number of cells in a bin.
-    pub const fn of(width: u32) -> Self {
-        Self {
-            width,
-            complete: Vec::new(),
-            growing: None,
-            first: 0,
-            bins: Vec::new(),
-        }
-    }
-
-    /// Number of cells in a bin.
-    pub const fn width(&self) -> u32 {
-        self.width
-    }
-
-    /// Computes the bins of `cells` up to `end`, the end of the branch. One call does less than a frame's work.
-    /// Returns `true` when all bins are there.
-    pub fn make(
-        &mut self,
-        metrics: &Metrics,
-        cells: RangeInclusive<u32>,
-        end: Time,
-        last_bin: LastBin,
-    ) -> bool {
-        self.first = cells.start() / self.width;
-        self.bins.clear();
-        let end_cell = Metrics::cell(end);
-        let last = (*cells.end()).min(end_cell) / self.width;
+    /// Computes the bins between these [edges](Metrics::bin_edges). The branch ends at `end`. One call does less than a
+    /// frame's work. Returns `true` when all bins are there.
+    pub fn make(&mut self, metrics: &Metrics, edges: &[u32], end: Time, last_bin: LastBin) -> bool {
+        let earlier = std::mem::take(self).into_reusable(end, last_bin);
+        self.known_until = end;
 
         let mut work_done = 0;
-        for index in self.first..=last {
-            // Reuse the bin of an earlier call, if possible.
-            let complete = self
-                .complete
-                .binary_search_by_key(&index, |&(index, _)| index);
-            let insert_at = match complete {
-                Ok(found) => {
-                    self.bins.push(self.complete[found].1.clone());
-                    continue;
+        for &[from, to] in edges.array_windows() {
+            let found = earlier
+                .bins
+                .binary_search_by_key(&from, |bin| bin.cells.start);
+            if let Ok(index) = found
+                && earlier.bins[index].cells.end == to
+            {
+                let bin = earlier.bins[index].clone();
+                if !is_complete(&bin, earlier.known_until) {
+                    self.known_until = earlier.known_until;
                 }
-                Err(insert_at) => insert_at,
-            };
-            let near = match last_bin {
-                LastBin::Near => self.near(index, end_cell),
-                LastBin::Exact => None,
-            };
-            if let Some(bin) = near {
                 self.bins.push(bin);
                 continue;
             }
@@ -146,43 +116,34 @@ impl BinnedMetrics {
             if work_done > WORK {
                 return false;
             }
-            let from = index * self.width;
-            // A trace can have any time, so the end of the bin may overflow.
-            let to = from.checked_add(self.width);
-            let (bin, work) = Bin::new(metrics, from, to.unwrap_or(u32::MAX), end);
+            let (bin, work) = Bin::new(metrics, from, to, end);
             // A bin without latencies takes some time, too.
             work_done += work + WORK / 64;
-            self.bins.push(bin.clone());
-
-            // Keep the bin for later calls.
-            if to.is_some_and(|to| to <= Metrics::last_cell(end)) {
-                if self.complete.len() < KEPT {
-                    self.complete.insert(insert_at, (index, bin));
-                } else {
-                    self.complete = vec![(index, bin)];
-                }
-            } else {
-                self.growing = Some((index, end_cell, bin));
-            }
+            self.bins.push(bin);
         }
         true
     }
 
-    /// The incomplete bin at `place`, if it was computed shortly before `end`.
-    fn near(&self, place: u32, end: u32) -> Option<Bin> {
-        let (growing, until, bin) = self.growing.as_ref()?;
-        let lacks = end.checked_sub(*until)?;
-        let has = until.saturating_sub(place * self.width);
-        (*growing == place && lacks <= has / LACKING).then(|| bin.clone())
-    }
-
-    /// The position of the first of [`bins`](Self::bins) in the branch.
-    pub const fn first(&self) -> u32 {
-        self.first
+    /// Drops a last bin that has grown since, unless it lacks so little that it may stand for the present one.
+    fn into_reusable(mut self, end: Time, last_bin: LastBin) -> Self {
+        let known = Metrics::cell(self.known_until);
+        self.bins.pop_if(|bin| {
+            let may_lack = known.saturating_sub(bin.cells.start) / LACKING;
+            let is_near = last_bin == LastBin::Near
+                && !is_complete(bin, end)
+                && (known..=known.saturating_add(may_lack)).contains(&Metrics::cell(end));
+            !is_complete(bin, self.known_until) && !is_near
+        });
+        self
     }
 
     /// The bins of the last call of [`make`](Self::make).
     pub fn bins(&self) -> &[Bin] {
         &self.bins
     }
+}
+
+/// `true` if no event after `end` can fall into the bin.
+fn is_complete(bin: &Bin, end: Time) -> bool {
+    bin.cells.end <= Metrics::last_cell(end)
 }

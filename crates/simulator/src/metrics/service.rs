@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use flotilla_raft::{LogIndex, SharedVec, Time};
+use flotilla_raft::{LogIndex, SharedVec, Span, Time};
 
 use super::series::Series;
 use super::standstill::StandstillMeter;
@@ -17,17 +17,20 @@ pub(super) struct ServiceHistory {
     pub(super) lag: Series,
     /// The numbers of the open operations, and the times at which they were asked for.
     pub(super) open: BTreeMap<u64, Time>,
+    /// The proxy's timeout.
+    pub(super) timeout: Span,
     pub(super) ended_standstills: SharedVec<Range<Time>>,
     /// As it was after the last event.
     pub(super) standstill: StandstillMeter,
 }
 
 impl ServiceHistory {
-    pub(super) fn new(tallies: &Tallies) -> Self {
+    pub(super) fn new(world: &World, tallies: &Tallies) -> Self {
         Self {
             saved_writes: Series::default(),
             lag: Series::default(),
             open: BTreeMap::new(),
+            timeout: world.proxy().timeout,
             ended_standstills: SharedVec::default(),
             standstill: tallies.standstill,
         }

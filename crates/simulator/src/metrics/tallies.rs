@@ -7,6 +7,7 @@ use flotilla_raft::{MessageKind, Node, NodeId, NodeSet, Role, Rule, Span, Time};
 use super::availability::can_commit;
 use super::commits::Commits;
 use super::firings::Firings;
+use super::latency::ends_wait;
 use super::line::{FigureLine, LineResult};
 use super::standstill::{CommitState, StandstillMeter, Standstills};
 use crate::sim::{Aspect, Happening, MessageHead, MessageSummary, OperationStep, Server, World};
@@ -31,6 +32,8 @@ pub struct Tallies {
     entries_sent: u64,
     snapshot_bytes: u64,
     saved_writes: u64,
+    /// Number of operations that have ended, other than by a refusal.
+    pub(super) ended_waits: usize,
     pub(super) commits: Commits,
     can_commit: bool,
     pub(super) standstill: StandstillMeter,
@@ -92,6 +95,7 @@ impl Tallies {
             entries_sent: 0,
             snapshot_bytes: 0,
             saved_writes: 0,
+            ended_waits: 0,
             commits: Commits::of(world),
             can_commit: false,
             standstill: StandstillMeter::new(world.now()),
@@ -109,7 +113,7 @@ impl Tallies {
 
         let committed = self.commits.committed;
         let mut standing_may_change = false;
-        let mut log_may_change = false;
+        let mut has_confirmed_read = false;
         for happening in happenings {
             match happening {
                 Happening::Sent(head) => self.sent(head),
@@ -120,23 +124,13 @@ impl Tallies {
                     if let Rule::StartElection { .. } | Rule::StartPreVote { .. } = rule {
                         campaign.insert(*node);
                     }
+                    has_confirmed_read |= matches!(rule, Rule::ReadConfirmed { .. });
                     self.commits.rule(world, *node, rule);
                 }
-                Happening::Operation {
-                    number,
-                    step: OperationStep::Ok,
-                } => {
-                    if let Some(record) = world.operation(*number)
-                        && !record.operation.is_read()
-                    {
-                        self.saved_writes += 1;
-                    }
-                }
+                Happening::Operation { number, step } => self.count_step(world, *number, *step),
                 _ => {}
             }
-            let facts = happening.facts();
-            standing_may_change |= facts.may_change(Aspect::Standing);
-            log_may_change |= facts.may_change(Aspect::Log);
+            standing_may_change |= happening.facts().may_change(Aspect::Standing);
         }
 
         self.campaign.1 = campaign.iter().filter(|&id| campaigns(world, id)).collect();
@@ -147,11 +141,21 @@ impl Tallies {
         let state = CommitState {
             committed: self.commits.committed,
             has_committed: self.commits.committed > committed,
+            has_confirmed_read,
             can_commit: self.can_commit,
         };
-        self.ended_standstill = None;
-        if standing_may_change || log_may_change || state.has_committed {
-            self.ended_standstill = self.standstill.observe(world, state);
+        self.ended_standstill = self.standstill.observe(world, state);
+    }
+
+    fn count_step(&mut self, world: &World, number: u64, step: OperationStep) {
+        if ends_wait(world, number, step) {
+            self.ended_waits += 1;
+        }
+        if step == OperationStep::Ok
+            && let Some(record) = world.operation(number)
+            && !record.operation.is_read()
+        {
+            self.saved_writes += 1;
         }
     }
 

@@ -101,7 +101,8 @@ pub fn all_hold(items: &[ExpectedFact], world: &World, monitor: &Monitor) -> boo
         && items.iter().filter(reads_logs).all(holds)
 }
 
-pub(crate) fn role(server: &Server) -> ExpectedRole {
+/// The role by which a file or a report names the state of a server.
+pub fn role(server: &Server) -> ExpectedRole {
     match server.node().map(|node| node.role()) {
         None => ExpectedRole::Down,
         Some(_) if server.is_paused() => ExpectedRole::Paused,

@@ -17,7 +17,7 @@ pub mod settings;
 mod start_flaw;
 mod verb;
 
-pub use expect::all_hold;
+pub use expect::{all_hold, role};
 pub use figure::{DecisionKind, FigureChart, FigureLook, FigureQuestion, FigureRuns, FigureScript};
 pub use format::{
     Error, LectureScript, MAX_CAPTION_CHARS, MAX_DURATION, MAX_ERRORS, MAX_FILE_BYTES,

@@ -61,6 +61,13 @@ impl RoleHolders {
     }
 }
 
+impl NodeSelector {
+    /// The server that the word means now.
+    pub fn server_in(self, world: &World) -> Option<NodeId> {
+        one(self, world).ok()
+    }
+}
+
 pub(super) fn one(selector: NodeSelector, world: &World) -> Result<NodeId, Obstacle> {
     match selector {
         NodeSelector::Node(id) => Ok(id),

@@ -15,7 +15,7 @@ use super::format::MAX_DURATION;
 use super::lesson::{Card, Lesson};
 pub use super::verb::Verb;
 use crate::sim::kv::ClientId;
-use crate::sim::{Config, RegionName};
+use crate::sim::{Config, ENDLESS, LoadConfig, RegionName};
 
 /// The title of a run that began without a file.
 pub const LIVE_TITLE: &str = "A live run";
@@ -179,6 +179,16 @@ impl Step {
         self.line == Self::NO_LINE
     }
 
+    /// Moves the step to another time. A load or random faults last as long as before.
+    pub fn move_to(&mut self, at: Time) {
+        if let Verb::Load(LoadConfig { until, .. }) | Verb::Chaos { until, .. } = &mut self.verb
+            && *until != ENDLESS
+        {
+            *until = at + until.since(self.at);
+        }
+        self.at = at;
+    }
+
     /// Steps with the same time keep their order.
     pub(super) fn sort(steps: &mut [Self]) {
         steps.sort_by_key(|step| step.at);
@@ -244,6 +254,13 @@ impl Selector {
         self.0.iter().filter_map(|who| match who {
             NodeWord::One(NodeSelector::Node(id)) => Some(*id),
             _ => None,
+        })
+    }
+
+    pub(super) fn servers_mut(&mut self) -> impl Iterator<Item = &mut NodeSelector> {
+        self.0.iter_mut().filter_map(|word| match word {
+            NodeWord::One(server) => Some(server),
+            NodeWord::Followers | NodeWord::All | NodeWord::Region(_) => None,
         })
     }
 }
@@ -365,6 +382,12 @@ impl Expectation {
         self.within.is_some() || self.lasts.is_some()
     }
 
+    /// Each word for a single server, such as `S1` or `leader`.
+    pub fn servers_mut(&mut self) -> impl Iterator<Item = &mut NodeSelector> {
+        let facts = self.items.iter_mut().map(|item| &mut item.fact);
+        facts.flat_map(Fact::servers_mut)
+    }
+
     /// The facts one by one: a fact about several nodes becomes one fact for each.
     pub fn parts(&self) -> Vec<Fact> {
         let mut parts = Vec::new();
@@ -426,6 +449,36 @@ pub enum Fact {
 }
 
 impl Fact {
+    fn servers_mut(&mut self) -> Vec<&mut NodeSelector> {
+        fn subjects<T>(values: &mut ByNode<T>) -> Vec<&mut NodeSelector> {
+            let selectors = values.iter_mut().map(|(nodes, _)| nodes);
+            selectors.flat_map(Selector::servers_mut).collect()
+        }
+
+        match self {
+            Self::Leader(ExpectedLeader::Node(leader)) => vec![leader],
+            Self::Members(voters) => voters.servers_mut().collect(),
+            Self::VotedFor(votes) => votes
+                .iter_mut()
+                .flat_map(|(voters, vote)| voters.servers_mut().chain(vote))
+                .collect(),
+            Self::Roles(roles) => subjects(roles),
+            Self::Term(terms) => subjects(terms),
+            Self::Commit(indices) | Self::Snapshot(indices) => subjects(indices),
+            Self::Log(logs) => subjects(logs),
+            Self::Entry(entries) => subjects(entries),
+            Self::Value(values) => subjects(values),
+            Self::Leader(ExpectedLeader::Some | ExpectedLeader::None)
+            | Self::Read { .. }
+            | Self::Ops(_)
+            | Self::Agree
+            | Self::CanCommit(_)
+            | Self::Safe
+            | Self::Linearizable(_)
+            | Self::Violates(_) => Vec::new(),
+        }
+    }
+
     fn parts(&self) -> Vec<Self> {
         fn each<T: Clone>(nodes: &ByNode<T>, fact: fn(ByNode<T>) -> Fact) -> Vec<Fact> {
             let mut parts = Vec::new();

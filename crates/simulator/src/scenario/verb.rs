@@ -196,6 +196,28 @@ impl Verb {
         }
     }
 
+    /// Each word for a single server, such as `S1` or `leader`. Those of an expectation are not among them.
+    pub fn servers_mut(&mut self) -> Vec<&mut NodeSelector> {
+        if let Self::Ask { leader, change } = self {
+            let mut servers = change.servers_mut();
+            servers.push(leader);
+            return servers;
+        }
+
+        let selectors = match self.target() {
+            Target::Node(node) => return vec![node],
+            Target::Nodes(nodes) => vec![nodes],
+            Target::Groups(groups) => groups.iter_mut().collect(),
+            Target::Links(Links::Direction { from, to } | Links::Between(from, to)) => {
+                vec![from, to]
+            }
+            Target::Messages(filter) => filter.from.iter_mut().chain(&mut filter.to).collect(),
+            Target::Nobody => Vec::new(),
+        };
+        let selectors = selectors.into_iter();
+        selectors.flat_map(Selector::servers_mut).collect()
+    }
+
     /// The membership change that the step makes, whichever server it asks for that.
     pub fn membership_change(&self) -> Option<&Self> {
         match self {

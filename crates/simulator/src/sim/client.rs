@@ -67,6 +67,15 @@ impl OperationRecord {
     pub fn waited(&self) -> Option<Span> {
         Some(self.ended?.since(self.asked))
     }
+
+    /// `true` if the server that was asked could not serve the operation at all. Measurements count no wait for it,
+    /// because a quick refusal would look like a quick service.
+    pub const fn is_refused(&self) -> bool {
+        matches!(
+            self.outcome,
+            Outcome::Failed(OperationFailure::NotLeader(_) | OperationFailure::Down(_))
+        )
+    }
 }
 
 /// Numbers of operations by outcome.
@@ -76,6 +85,13 @@ pub struct OutcomeCounts {
     pub failed: u64,
     pub unknown: u64,
     pub pending: u64,
+}
+
+impl OutcomeCounts {
+    /// Number of all operations, which is also the number of the latest one.
+    pub const fn all(self) -> u64 {
+        self.ok + self.failed + self.unknown + self.pending
+    }
 }
 
 /// A client with a session, which sends one operation at a time.
@@ -186,6 +202,10 @@ impl Clients {
 
     pub(super) fn get(&self, id: ClientId) -> Option<&Client> {
         self.clients.get(id.0 as usize)
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Client> {
+        self.clients.iter()
     }
 
     pub(super) const fn count(&self) -> usize {

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use flotilla_raft::{Span, Time};
+use flotilla_text::i18n::Fractional;
 
 /// Parts per microsecond: a clock with the rate `r` advances by `r` parts in a microsecond of true
 /// time.
@@ -51,6 +52,8 @@ impl Default for ClockRate {
         Self::TRUE
     }
 }
+
+impl Fractional for ClockRate {}
 
 impl fmt::Display for ClockRate {
     /// Writes the rate as in scenario files: `1.2`.

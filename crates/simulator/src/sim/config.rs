@@ -7,7 +7,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 
 use flotilla_raft::{ClockBound, Configuration, LogIndex, NodeId, NodeSet, Policy, Span, Term};
-use flotilla_text::i18n::{Lang, say};
+use flotilla_text::i18n::{Fractional, Lang, say};
 use serde::Serialize;
 
 use super::action::{NetworkChange, NodeChange};
@@ -53,6 +53,8 @@ impl SpanRange {
         self.high
     }
 }
+
+impl Fractional for SpanRange {}
 
 impl fmt::Display for SpanRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

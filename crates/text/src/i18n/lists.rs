@@ -28,20 +28,6 @@ pub fn labelled(label: &str, value: &str, lang: Lang) -> String {
     )
 }
 
-/// `1,800 s` for `1.800 s`, in a language whose readers would take the point for a separator of thousands.
-pub fn with_decimal_sign(number: &str, lang: Lang) -> String {
-    let Some((whole, fraction)) = number.split_once('.') else {
-        return number.to_owned();
-    };
-    say!(
-        lang,
-        /// A number such as "1.800". Write only your decimal sign between the placeholders.
-        "{whole}.{fraction}",
-        whole,
-        fraction
-    )
-}
-
 /// Joins whole sentences, each with its full stop. It skips empty ones.
 pub fn paragraph(sentences: impl IntoIterator<Item: AsRef<str>>, lang: Lang) -> String {
     let mut paragraph = String::new();

@@ -136,7 +136,7 @@ macro_rules! catalogue {
         #[allow(unused_imports, reason = "some texts have no values")]
         use $crate::i18n::{Placeholder as _, PluralCount as _};
         let count = $crate::catalogue!(@count $($count)?);
-        $text.say($lang, count, &[$((stringify!($name), &$name.in_lang($lang))),*])
+        $text.say($lang, count, &[$((stringify!($name), &$crate::i18n::Argument($name).in_lang($lang))),*])
     }};
     (@count) => { 1 };
     (@count $count:ident) => { $count.plural_count() };

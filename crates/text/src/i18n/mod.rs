@@ -25,10 +25,12 @@
 //! - `say!(lang, "{server} votes for {candidate}", server, candidate = vote.to)` formats a single text in place.
 //! - `text!("Disk sync")` is a constant [`Text`].
 //!
-//! A text is a whole sentence or a whole label. [`paragraph`] joins sentences, and [`list`] joins names.
+//! A text is a whole sentence or a whole label. [`paragraph`] joins sentences, and [`list`] joins names. A number outside
+//! a text gets its decimal sign from [`with_decimal_sign`].
 //!
 //! `cargo xtask translations` reads the literals in these three macros from the source files.
 
+mod decimals;
 mod lang;
 mod lists;
 mod macros;
@@ -37,13 +39,12 @@ mod placeholders;
 use std::fmt::{self, Display};
 use std::sync::Arc;
 
+pub use decimals::{Fractional, decimal_sign, with_decimal_sign};
 use flotilla_locales::{AFTER_CONTEXT, BETWEEN_FORMS, key};
 pub use flotilla_locales::{Section, is_in_word, is_wide, line_pieces, width_in_letters};
 pub use lang::Lang;
-pub use lists::{
-    add_sentence, between_sentences, labelled, list, list_with_and, paragraph, with_decimal_sign,
-};
-pub use placeholders::{Placeholder, PluralCount, has_placeholders, sets_direction};
+pub use lists::{add_sentence, between_sentences, labelled, list, list_with_and, paragraph};
+pub use placeholders::{Argument, Placeholder, PluralCount, has_placeholders, sets_direction};
 
 pub use crate::{catalogue, say, text};
 

@@ -1,8 +1,9 @@
 //! Checks the placeholders of a text, and fills them in.
 
 use std::fmt::{Display, Write};
+use std::ops::Deref;
 
-use super::{Lang, Text, Translated};
+use super::{Fractional, Lang, Text, Translated, with_decimal_sign};
 
 /// The value of a placeholder.
 pub trait Placeholder {
@@ -24,6 +25,25 @@ impl Placeholder for Text {
 impl Placeholder for Translated {
     fn in_lang(&self, lang: Lang) -> impl Display {
         self.get(lang)
+    }
+}
+
+/// An argument of [`say!`](crate::say). A [`Fractional`] value has an `in_lang` here, because a [`Placeholder`] of its
+/// own would overlap with the one for `Display`. For any other value, the call goes on through `Deref`.
+#[doc(hidden)]
+pub struct Argument<'a, T>(pub &'a T);
+
+impl<T: Fractional> Argument<'_, T> {
+    pub fn in_lang(&self, lang: Lang) -> String {
+        with_decimal_sign(self.0, lang)
+    }
+}
+
+impl<T> Deref for Argument<'_, T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        self.0
     }
 }
 

@@ -2,6 +2,7 @@
 //! back in time and on other branches.
 
 use std::collections::BTreeMap;
+use std::ops::{Range, RangeInclusive};
 
 use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, MessageKind, Node, NodeId, NodeSet, Role, Rule, Span, Term, Time};
@@ -177,6 +178,19 @@ impl Witnessed {
     }
 }
 
+/// Computes the bins of these cells.
+fn make(
+    plot: &mut BinnedMetrics,
+    metrics: &Metrics,
+    cells: RangeInclusive<u32>,
+    width: u32,
+    end: Time,
+    last_bin: LastBin,
+) {
+    let edges = metrics.bin_edges(cells, width, end);
+    while !plot.make(metrics, &edges, end, last_bin) {}
+}
+
 fn play(timeline: &mut Timeline, until: Time) {
     while timeline.play(until, 1_000, &mut |_| {}) == PlayOutcome::Part {}
 }
@@ -222,8 +236,8 @@ proptest! {
             let mut whole = Timeline::new(Run::of(script.clone()));
             play(&mut whole, END);
             let [forked, whole] = [branch, whole.branch()].map(|branch| {
-                let mut plot = BinnedMetrics::of(10);
-                while !plot.make(branch.metrics(), 0..=u32::MAX, END, LastBin::Exact) {}
+                let mut plot = BinnedMetrics::default();
+                make(&mut plot, branch.metrics(), 0..=u32::MAX, 10, END, LastBin::Exact);
                 (Vec::from_iter(branch.metrics().standstill_periods(END)), plot.bins().to_vec())
             });
             prop_assert_eq!(forked, whole);
@@ -275,44 +289,43 @@ proptest! {
         let mut timeline = Timeline::new(wild(seed));
         let mut ends: Vec<_> = ends.into_iter().map(Time).collect();
         ends.sort();
-        let mut plot = BinnedMetrics::of(width);
-        let mut near = BinnedMetrics::of(width);
+        let mut plot = BinnedMetrics::default();
+        let mut near = BinnedMetrics::default();
         for &at in &ends {
             play(&mut timeline, at);
             let end = Metrics::cell(at);
             let metrics = timeline.branch().metrics();
-            while !plot.make(metrics, 0..=end, at, LastBin::Exact) {}
-            while !near.make(metrics, 0..=end, at, LastBin::Near) {}
+            make(&mut plot, metrics, 0..=end, width, at, LastBin::Exact);
+            make(&mut near, metrics, 0..=end, width, at, LastBin::Near);
             let (last, before) = plot.bins().split_last().expect("there is a bin");
             let (near_last, near_before) = near.bins().split_last().expect("there is a bin");
             prop_assert_eq!(near_before, before);
             // The approximate last bin lacks at most a 64th of its time.
-            let has = end % width;
+            let has = end - last.cells.start;
             let missed = end - has / 64;
             let committed = near_last.value(Metric::Committed);
             prop_assert!(committed >= metrics.at(Metric::Committed, missed.saturating_sub(1)));
             prop_assert!(committed <= last.value(Metric::Committed));
         }
-        let mut anew = BinnedMetrics::of(width);
+        let mut anew = BinnedMetrics::default();
         let at = ends[ends.len() - 1];
         let (metrics, end) = (timeline.branch().metrics(), Metrics::cell(at));
-        while !anew.make(metrics, 0..=end, at, LastBin::Exact) {}
-        while !near.make(metrics, 0..=end, at, LastBin::Exact) {}
+        make(&mut anew, metrics, 0..=end, width, at, LastBin::Exact);
+        make(&mut near, metrics, 0..=end, width, at, LastBin::Exact);
         prop_assert_eq!(near.bins(), anew.bins());
         prop_assert_eq!(plot.bins(), anew.bins());
-        // A part of the plot has the same bins as the whole.
-        let some = end / 3..=end / 2;
-        while !plot.make(metrics, some.clone(), at, LastBin::Exact) {}
-        let places = (some.start() / width) as usize..=(some.end() / width) as usize;
-        prop_assert_eq!(plot.first() as usize, *places.start());
-        prop_assert_eq!(plot.bins(), &anew.bins()[places]);
-        for (place, bin) in anew.bins().iter().enumerate() {
-            let from = place as u32 * width;
-            let commit = Percentiles::of(metrics.latencies(Latency::Commit, from, from + width));
+        // A part of the plot has the same bins as the whole, except at its edges.
+        make(&mut plot, metrics, end / 3..=end / 2, width, at, LastBin::Exact);
+        let cells = plot.bins()[0].cells.start..plot.bins()[plot.bins().len() - 1].cells.end;
+        prop_assert!(cells.contains(&(end / 3)) && cells.contains(&(end / 2)));
+        for bin in plot.bins().iter().skip(1).rev().skip(1) {
+            prop_assert!(anew.bins().contains(bin));
+        }
+        for bin in anew.bins() {
+            let Range { start: from, end: to } = bin.cells;
+            let commit = Percentiles::of(metrics.latencies(Latency::Commit, from, to));
             prop_assert_eq!(bin.commit, commit);
-            let before = place.checked_sub(1).map(|place| &anew.bins()[place]);
-            let grown = metrics.increase(Metric::Committed, from, from + width);
-            prop_assert_eq!(bin.increase(Metric::Committed, before), grown);
+            prop_assert_eq!(bin.increase(Metric::Committed), metrics.increase(Metric::Committed, from, to));
         }
     }
 }
@@ -413,12 +426,12 @@ fn percentiles_use_nearest_rank() {
 #[test]
 fn last_bin_is_not_rebuilt_needlessly() {
     let mut timeline = Timeline::new(wild(3));
-    let mut plot = BinnedMetrics::of(2 * Metrics::cell(END));
+    let mut plot = BinnedMetrics::default();
     let mut sent_by = |at: u64, last_bin| {
         let at = Time(at);
         play(&mut timeline, at);
         let (metrics, end) = (timeline.branch().metrics(), Metrics::cell(at));
-        assert!(plot.make(metrics, 0..=end, at, last_bin));
+        assert!(plot.make(metrics, &[0, 2 * Metrics::cell(END)], at, last_bin));
         let sent = Metric::Sent(MessageKind::AppendEntries);
         (plot.bins()[0].value(sent), metrics.at(sent, end))
     };
@@ -437,8 +450,15 @@ fn last_bin_is_not_rebuilt_needlessly() {
 fn bins_end_at_maximum_time() {
     let run = wild(1);
     let metrics = Metrics::of(run.world(), run.tallies());
-    let mut plot = BinnedMetrics::of(100_000_000);
-    while !plot.make(&metrics, 0..=u32::MAX, Time(u64::MAX), LastBin::Exact) {}
+    let mut plot = BinnedMetrics::default();
+    make(
+        &mut plot,
+        &metrics,
+        0..=u32::MAX,
+        100_000_000,
+        Time(u64::MAX),
+        LastBin::Exact,
+    );
     assert_eq!(plot.bins().len(), 43);
 }
 

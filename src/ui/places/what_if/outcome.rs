@@ -71,10 +71,10 @@ catalogue! {
         no_later_failure(run: &str): "{run}, no violation of Liveness is found.";
 
         still_stuck(run: &str, time: &str): "{run}, the cluster is still stuck, and has been for {time}.";
-        commits_again(run: &str, time: &str): "{run}, the cluster can commit again after {time}.";
-        commits_after_several(run: &str, time: &str): "{run}, the cluster can commit again, after being stuck for {time} in all.";
+        commits_again(run: &str, time: &str): "{run}, the cluster works again after {time}.";
+        commits_after_several(run: &str, time: &str): "{run}, the cluster works again, after being stuck for {time} in all.";
         never_stuck(run: &str): "{run}, the cluster can commit all the time.";
-        stood_still(run: &str, time: &str): "{run}, the cluster cannot commit for {time}.";
+        stood_still(run: &str, time: &str): "{run}, the cluster is stuck for {time}.";
         served(run: &str, count: u64): "{run}, {count} request of the load succeeds." | "{run}, {count} requests of the load succeed." for count;
         no_new_leader(run: &str): "{run}, no new leader is elected.";
         new_leaders(run: &str, count: u64): "{run}, {count} new leader is elected." | "{run}, {count} new leaders are elected." for count;

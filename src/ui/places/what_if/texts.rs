@@ -87,8 +87,8 @@ catalogue! {
         /// The title of a table, whose rows are the next texts.
         figures(time: &str): "Up to {time}";
         highest_term: "Highest term";
-        standstill: "Unable to commit";
-        standstill_is: "The time in which nothing could be committed, up to the playhead";
+        standstill: "Time in outages";
+        standstill_is: "The time in which writes could not be committed, or reads could not be confirmed, up to the playhead";
         saved: "Writes saved";
     }
 }

@@ -197,7 +197,7 @@ impl Viewport {
 
         let muted = &pen.theme.muted;
         for (at, label) in self.window.ticks(self.width()) {
-            let label = with_decimal_sign(&label, self.lang);
+            let label = with_decimal_sign(label, self.lang);
             let x = self.x(at).round();
             pen.faint(0.15, &|| {
                 pen.block(Point::new(x, 4.0), (1.0, bottom - 4.0), muted);

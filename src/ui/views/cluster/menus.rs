@@ -12,7 +12,7 @@ use flotilla_raft::{NodeId, Span};
 use flotilla_rules::SLOW_DISK;
 use flotilla_simulator::scenario::{InFlight, Links, NodeWord, Selector, Verb};
 use flotilla_simulator::sim::{ClockRate, NodeChange};
-use flotilla_text::i18n::say;
+use flotilla_text::i18n::{say, with_decimal_sign};
 use yew::Callback;
 
 use super::menu_text::MenuText;
@@ -365,7 +365,7 @@ impl Menus {
             self.item(label, Verb::Intermittent { links, period })
                 .in_row(
                     NetworkTexts::new(self.lang).down_and_up(),
-                    period.to_string(),
+                    with_decimal_sign(period, self.lang),
                     self.period(one, other) == Some(period),
                 )
         })

@@ -10,7 +10,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{EventKind, EventLog, LoggedEvent};
 use flotilla_raft::NodeId;
-use flotilla_text::i18n::Lang;
+use flotilla_text::i18n::{Lang, with_decimal_sign};
 use rows::{Filter, FilteredLines, KINDS};
 use web_sys::Element;
 use yew::prelude::*;
@@ -210,7 +210,7 @@ fn Row(RowProps { line }: &RowProps) -> Html {
     let text = use_server_names().in_sentence(&line.told.text(lang), lang);
     html! {
         <li>
-            <button type="button" tabindex="-1" {onclick}><time>{ line.at.to_string() }</time><bdi>{ text }</bdi></button>
+            <button type="button" tabindex="-1" {onclick}><time>{ with_decimal_sign(line.at, lang) }</time><bdi>{ text }</bdi></button>
         </li>
     }
 }

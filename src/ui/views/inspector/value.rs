@@ -5,7 +5,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
 use flotilla_raft::NodeId;
-use flotilla_text::i18n::Lang;
+use flotilla_text::i18n::{Lang, with_decimal_sign};
 use flotilla_timeline::inspect::{Field, FieldValue};
 use yew::prelude::*;
 
@@ -85,11 +85,11 @@ impl ValueRenderer {
             FieldValue::Flag(false) => texts.no().into(),
             FieldValue::Number(number) => number.into(),
             FieldValue::Message(id) => self.select(Selection::Message(id), texts.message(id), None),
-            FieldValue::Decimal(ref text) => text.clone().into(),
+            FieldValue::Decimal(ref text) => with_decimal_sign(text, self.lang).into(),
             FieldValue::Term(term) => term.into(),
             FieldValue::Index(index) => index.into(),
-            FieldValue::Time(at) => at.into(),
-            FieldValue::Span(span) => span.into(),
+            FieldValue::Time(at) => with_decimal_sign(at, self.lang).into(),
+            FieldValue::Span(span) => with_decimal_sign(span, self.lang).into(),
             FieldValue::Word(word) => self.word(word).into(),
             FieldValue::Text(ref text) => html! { <bdi>{ text.clone() }</bdi> },
             FieldValue::Node(node) => self.node(node),

@@ -87,6 +87,7 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
     let begin = view.begin(bin_index);
     let until = view.until(bin_index);
     let from_to = texts.stretch(&seconds(begin, texts.lang()), &seconds(until, texts.lang()));
+    let from_to = html! { <p class="metrics-time">{ from_to }</p> };
     let spoken = spoken_reading(view, bin_index, main_plots.iter().chain(&plots), texts);
     let last = view.bins.len().saturating_sub(1);
     let cursor = html! {
@@ -110,7 +111,7 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
                 aria-label={texts.reading()} aria-valuemin="0" aria-valuemax={last.to_string()}
                 aria-valuenow={bin_index.to_string()} aria-valuetext={spoken} onblur={move |_| read.set(None)}>
                 <div class="dashboard">
-                    <p class="metrics-time">{ from_to }</p>
+                    { from_to.clone() }
                     { session.timeline(|timeline| faults(view, timeline.branch(), width, texts)) }
                     { for main_plots.into_iter().map(MetricPlot::html) }
                     { ticks(view, texts) }
@@ -118,6 +119,7 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
                 </div>
                 <p class="hint">{ texts.shaded() }</p>
                 <div class="further-plots">
+                    { from_to }
                     { for plots.into_iter().map(MetricPlot::html) }
                     { ticks(view, texts) }
                     <div class="metrics-over">{ cursor }</div>
@@ -144,7 +146,7 @@ fn spoken_reading<'a>(
     let begin = seconds(view.begin(bin_index), texts.lang());
     let until = seconds(view.until(bin_index), texts.lang());
     let mut spoken = texts.spoken_stretch(&begin, &until);
-    if view.stood_still_in(bin_index) {
+    if view.stood_still_in(bin_index) * 2 > view.length(bin_index) {
         add_sentence(&mut spoken, texts.stood_still(), texts.lang());
     }
 
@@ -248,5 +250,5 @@ fn ticks(view: &MetricsView, texts: MetricsTexts) -> Html {
 
 /// Formats a time without trailing zeros.
 fn seconds(at: Time, lang: Lang) -> String {
-    with_decimal_sign(&format!("{}\u{a0}s", Decimal(at.0 as f64 / 1e6)), lang)
+    with_decimal_sign(format_args!("{}\u{a0}s", Decimal(at.0 as f64 / 1e6)), lang)
 }

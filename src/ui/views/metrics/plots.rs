@@ -63,8 +63,39 @@ impl MetricPlot {
     }
 }
 
-/// The name of a line, and its value in each bin.
-type PlotLine = (&'static str, Vec<Option<f64>>);
+pub(super) struct PlotLine {
+    /// Empty for the only line of a plot.
+    name: &'static str,
+    /// One for each bin.
+    pub(super) values: Vec<Option<f64>>,
+    /// `true` if each value holds at the end of its bin, and `false` if it sums up the whole bin.
+    is_of_moments: bool,
+}
+
+impl PlotLine {
+    pub(super) fn of_intervals(
+        name: &'static str,
+        view: &MetricsView,
+        value: impl Fn(&Bin) -> Option<f64>,
+    ) -> Self {
+        Self {
+            name,
+            values: view.bins.iter().map(value).collect(),
+            is_of_moments: false,
+        }
+    }
+
+    pub(super) fn of_moments(
+        name: &'static str,
+        view: &MetricsView,
+        value: impl Fn(&Bin) -> Option<f64>,
+    ) -> Self {
+        Self {
+            is_of_moments: true,
+            ..Self::of_intervals(name, view, value)
+        }
+    }
+}
 
 /// Returns the plots below the dashboard, read at one bin.
 pub(crate) fn plots(view: &MetricsView, bin_index: usize, texts: MetricsTexts) -> Vec<MetricPlot> {
@@ -83,26 +114,25 @@ pub(crate) fn plots(view: &MetricsView, bin_index: usize, texts: MetricsTexts) -
         PlotUnit::Millis,
         &operation,
     );
-    if let Some(read) = view.bins.get(bin_index).and_then(|bin| bin.operation) {
+    if let Some(read) = view.bins[bin_index].operation {
         for ((_, value), wait) in operation.reading.iter_mut().zip([read.p50, read.p99]) {
             *value = at_least(value.clone(), wait.is_lower_bound);
         }
     }
 
-    let waiting = count_line(view, "", Metric::Waiting);
+    let waiting = level_line(view, "", Metric::Waiting);
+    let committed = |bin: &Bin| bin.increase(Metric::Committed);
     let (committed_name, committed_unit, committed) = if view.has_load {
         (
             texts.committed(),
             PlotUnit::PerSecond,
-            rate_line(view, Metric::Committed),
+            rate_line(view, committed),
         )
     } else {
-        let counts =
-            (0..view.bins.len()).map(|bin_index| growth(view, bin_index, Metric::Committed));
         (
             texts.total(Total::Committed),
             PlotUnit::Entries,
-            ("", counts.collect()),
+            PlotLine::of_intervals("", view, |bin| Some(committed(bin).into())),
         )
     };
     let mut plots = vec![
@@ -133,15 +163,15 @@ pub(crate) fn plots(view: &MetricsView, bin_index: usize, texts: MetricsTexts) -
                     term,
                     Linear,
                     PlotUnit::PerSecond,
-                    &[rate_line(view, metric)],
+                    &[rate_line(view, |bin| bin.increase(metric))],
                 )
             });
         }
     }
 
     let lengths = [
-        count_line(view, texts.longest(), Metric::LongestLog),
-        count_line(view, texts.shortest(), Metric::ShortestLog),
+        level_line(view, texts.longest(), Metric::LongestLog),
+        level_line(view, texts.shortest(), Metric::ShortestLog),
     ];
     plots.push(plot(
         texts.logs(),
@@ -170,43 +200,28 @@ fn latency_lines(
     latency_of: fn(&Bin) -> Option<Percentiles>,
     texts: MetricsTexts,
 ) -> [PlotLine; 2] {
-    let latencies = view.bins.iter().map(latency_of);
-    let median = latencies
-        .clone()
-        .map(|it| Some(f64::from(it?.p50.micros) / 1e3));
-    let p99 = latencies.map(|it| Some(f64::from(it?.p99.micros) / 1e3));
+    let median = |bin: &Bin| Some(f64::from(latency_of(bin)?.p50.micros) / 1e3);
+    let p99 = |bin: &Bin| Some(f64::from(latency_of(bin)?.p99.micros) / 1e3);
     [
-        (texts.median(), median.collect()),
-        (texts.p99(), p99.collect()),
+        PlotLine::of_intervals(texts.median(), view, median),
+        PlotLine::of_intervals(texts.p99(), view, p99),
     ]
 }
 
-fn count_line(view: &MetricsView, name: &'static str, metric: Metric) -> PlotLine {
-    let counts = view.bins.iter().map(|bin| Some(bin.value(metric).into()));
-    (name, counts.collect())
+fn level_line(view: &MetricsView, name: &'static str, metric: Metric) -> PlotLine {
+    PlotLine::of_moments(name, view, |bin| Some(bin.value(metric).into()))
 }
 
-fn rate_line(view: &MetricsView, metric: Metric) -> PlotLine {
-    let rates = (0..view.bins.len()).map(|bin_index| rate(view, bin_index, metric));
-    ("", rates.collect())
-}
-
-/// Returns a count's growth per second, or `None` for a bin that is less than half over.
-fn rate(view: &MetricsView, bin_index: usize, measure: Metric) -> Option<f64> {
-    let begin = view.begin(bin_index);
-    let lasted = view.until(bin_index).since(begin).as_micros();
-    if lasted * 2 < view.bin().as_micros() {
-        return None;
+/// The line of a count per second.
+pub(super) fn rate_line(view: &MetricsView, count: impl Fn(&Bin) -> u32) -> PlotLine {
+    let bins = view.bins.iter().enumerate();
+    PlotLine {
+        name: "",
+        values: bins
+            .map(|(place, bin)| view.per_second(place, count(bin)))
+            .collect(),
+        is_of_moments: false,
     }
-    Some(growth(view, bin_index, measure)? * 1e6 / lasted as f64)
-}
-
-pub(super) fn growth(view: &MetricsView, bin_index: usize, measure: Metric) -> Option<f64> {
-    let before = match bin_index.checked_sub(1) {
-        Some(before) => view.bins.get(before),
-        None => view.before.as_ref(),
-    };
-    Some(view.bins.get(bin_index)?.increase(measure, before).into())
 }
 
 pub(super) fn line_plot(
@@ -219,16 +234,15 @@ pub(super) fn line_plot(
 ) -> MetricPlot {
     let highest = lines
         .iter()
-        .flat_map(|line| &line.1)
+        .flat_map(|line| &line.values)
         .flatten()
         .copied()
         .fold(1.0, f64::max);
     let top = scale.top(highest) as f64;
 
     let mut reading = Vec::new();
-    for (name, values) in lines {
-        let value = values.get(bin_index).copied().flatten();
-        let value = value.map(|value| number_text(value, texts.lang()));
+    for PlotLine { name, values, .. } in lines {
+        let value = values[bin_index].map(|value| number_text(value, texts.lang()));
         reading.push((*name, value.unwrap_or_else(|| "–".to_owned())));
     }
 
@@ -237,22 +251,29 @@ pub(super) fn line_plot(
         top: unit.say(top, texts),
         drawn: html! {
             <svg class="plot-area" viewBox={format!("0 0 {SIDE} {SIDE}")} preserveAspectRatio="none" aria-hidden="true">
-                for (line, style) in lines.iter().zip(STYLES) { <path class={style} d={path(view, &line.1, scale, top)} /> }
+                for (line, style) in lines.iter().zip(STYLES) { <path class={style} d={path(view, line, scale, top)} /> }
             </svg>
         },
         ..MetricPlot::default()
     }
 }
 
-/// Returns a path with one step per bin, and gaps for missing values. Saved pictures read this form of path data.
-fn path(view: &MetricsView, values: &[Option<f64>], scale: Scale, top: f64) -> String {
+/// Returns a path with a step over each bin, or with a point at its end, and with gaps for missing values. Saved
+/// pictures read this form of path data.
+fn path(view: &MetricsView, line: &PlotLine, scale: Scale, top: f64) -> String {
     let mut path = String::new();
     let mut start = 'M';
-    for (bin_index, value) in values.iter().enumerate() {
+    for (bin_index, value) in line.values.iter().enumerate() {
         if let Some(value) = *value {
+            let until = view.until(bin_index);
+            let begin = if line.is_of_moments {
+                until
+            } else {
+                view.begin(bin_index)
+            };
             let parts = [
-                view.part(view.begin(bin_index)),
-                view.part(view.until(bin_index)),
+                view.part(begin),
+                view.part(until),
                 1.0 - scale.part(value, top),
             ];
             let [left, right, y] = parts.map(|part| (part * SIDE) as i32);
@@ -270,7 +291,7 @@ fn number_text(value: f64, lang: Lang) -> String {
         value if value >= 100.0 => Decimal(value.round()).to_string(),
         value => Decimal((value * 10.0).round() / 10.0).to_string(),
     };
-    with_decimal_sign(&number, lang)
+    with_decimal_sign(number, lang)
 }
 
 #[derive(Clone, Copy)]
@@ -336,13 +357,10 @@ pub(super) fn leader(
     texts: MetricsTexts,
 ) -> MetricPlot {
     let label = |period: &LeaderPeriod| texts.leads(&names.of(period.leader), period.term);
-    let reading = view
-        .bins
-        .get(bin_index)
-        .map(|_| match view.leader(bin_index) {
-            Some(period) => label(&period),
-            None => texts.nobody().to_owned(),
-        });
+    let reading = match view.leader(bin_index) {
+        Some(period) => label(&period),
+        None => texts.nobody().to_owned(),
+    };
 
     let bands = view.leaders(branch).into_iter().filter_map(|period| {
         let times = &period.times;
@@ -357,7 +375,7 @@ pub(super) fn leader(
     MetricPlot {
         name: texts.leader().to_owned(),
         term: Some("leader"),
-        reading: vec![("", reading.unwrap_or_default())],
+        reading: vec![("", reading)],
         drawn: html! { <div class="plot-bands">{ for bands }</div> },
         ..MetricPlot::default()
     }

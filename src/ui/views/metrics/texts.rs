@@ -8,7 +8,7 @@ catalogue! {
     pub(crate) MetricsTexts {
         title: "Metrics";
         hint:
-            "Point at a time, or choose one with the arrow keys, to read its values. Click or press Enter to go there. Zoom with + and −, and drag to move.";
+            "Point at an interval, or choose one with the arrow keys, to read its values. The leader, the lag, the pending operations and the logs are those at its end. Click or press Enter to go there. Zoom with + and −, and drag to move.";
         empty: "Nothing has happened yet. Press Play to see the plots grow.";
         reading: "Selected time";
         stretch(start: &str, end: &str): "{start} to {end}";
@@ -18,8 +18,8 @@ catalogue! {
         leader: "Leader";
         leads(server: &str, term: Term): "{server}, term {term}";
         nobody: "no leader";
-        stood_still: "Nothing could be committed.";
-        never_stood_still: "The cluster could commit all the time after its first election.";
+        stood_still: "The cluster had an outage.";
+        never_stood_still: "The cluster had no outage after its first election.";
         never_led(duration: &str): "In {duration}, no leader has been elected, so nothing could be committed.";
         still_stuck: "This has not ended yet.";
         skipped_in_all(count: usize):
@@ -27,13 +27,15 @@ catalogue! {
             | "The load skipped {count} operations, because too many were waiting." for count;
         /// Operations of a load.
         skipped(count: usize): "{count} skipped" | "{count} skipped" for count;
-        stood_still_once(duration: &str): "Once, for {duration}, nothing could be committed.";
+        /// Operations of clients.
+        failed(count: usize): "{count} failed" | "{count} failed" for count;
+        stood_still_once(duration: &str): "The cluster had one outage, of {duration}.";
         /// The count is at least 2.
-        stood_still_often(duration: &str, count: usize): "Nothing could be committed during {count} outages, {duration} in all.";
+        stood_still_often(duration: &str, count: usize): "The cluster had {count} outages, {duration} in all.";
         per_second(number: &str): "{number} a second";
         /// A number of writes: "1 in 20 ms".
         within(number: &str, duration: &str): "{number} in {duration}";
-        shaded: "Red bands: nothing could be committed. Click or tap a moment to go there.";
+        shaded: "Red bands are outages: writes could not be committed, or reads could not be confirmed. Click or tap a moment to go there.";
         no_load: "A steady load shows what a fault costs.";
         saved: "Writes confirmed";
         wait: "Slowest reply to a client";
@@ -61,7 +63,7 @@ catalogue! {
         delivered: "delivered";
         gone: "lost" as "several messages";
         all: "all";
-        without: "Time in which nothing could be committed";
+        without: "Time in outages";
     }
 }
 

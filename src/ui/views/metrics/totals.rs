@@ -37,7 +37,7 @@ pub(crate) fn totals(
         .zip(&view.totals)
         .map(|(total, count)| row(texts.total(total), &[count_text(*count)]));
 
-    let without_commits = with_decimal_sign(&view.stood_still.to_string(), texts.lang());
+    let without_commits = with_decimal_sign(view.stood_still, texts.lang());
     let is_ongoing = view.standstills.ongoing.is_some() && view.now == view.end;
     let without_commits = at_least(without_commits, is_ongoing);
 

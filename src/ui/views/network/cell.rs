@@ -2,15 +2,15 @@
 //! not render again.
 
 use flotilla_raft::{NodeId, Span};
-use flotilla_simulator::sim::{NetworkChange, SpanRange};
-use flotilla_text::i18n::{labelled, list};
+use flotilla_simulator::sim::NetworkChange;
+use flotilla_text::i18n::{Lang, labelled, list, with_decimal_sign};
 use yew::prelude::*;
 
 use super::texts::NetworkTexts;
 use super::{direction, toggled};
 use crate::ui::widgets::hooks::use_act;
-use crate::ui::widgets::number::{millis, percent};
-use crate::ui::widgets::text::{Decimal, use_lang};
+use crate::ui::widgets::number::percent;
+use crate::ui::widgets::text::{Decimal, millis_text, use_lang};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkCellProps {
@@ -55,7 +55,7 @@ pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
                 tabindex={if props.is_first { "0" } else { "-1" }} {onclick} {ondblclick}>
                 <span>{ shown }</span>
                 { for props.period.map(|period| html! { <small>{ format!("~{period}") }</small> }) }
-                { for props.overrides.into_iter().flat_map(figures).map(|figure| html! { <small>{ figure }</small> }) }
+                { for props.overrides.into_iter().flat_map(|overrides| figures(overrides, texts.lang())).map(|figure| html! { <small>{ figure }</small> }) }
             </button>
         </td>
     }
@@ -76,7 +76,7 @@ fn name(props: &LinkCellProps, texts: NetworkTexts) -> String {
         props.period.map(|period| texts.intermittent(period)),
         overrides
             .latency
-            .map(|latency| texts.takes(&range(latency))),
+            .map(|latency| texts.takes(&millis_text(latency, texts.lang()))),
         overrides
             .loss
             .map(|loss| texts.loses(Decimal(percent(loss)))),
@@ -89,23 +89,12 @@ fn name(props: &LinkCellProps, texts: NetworkTexts) -> String {
 }
 
 /// Returns the link's own latency and loss in short form.
-fn figures(overrides: NetworkChange) -> impl Iterator<Item = String> {
+fn figures(overrides: NetworkChange, lang: Lang) -> impl Iterator<Item = String> {
     let latency = overrides
         .latency
-        .map(|latency| format!("{} ms", range(latency)));
+        .map(|latency| format!("{} ms", millis_text(latency, lang)));
     let loss = overrides
         .loss
-        .map(|loss| format!("{} %", Decimal(percent(loss))));
+        .map(|loss| format!("{} %", with_decimal_sign(percent(loss), lang)));
     latency.into_iter().chain(loss)
-}
-
-/// Formats a range in milliseconds.
-fn range(range: SpanRange) -> String {
-    let low = millis(range.low());
-    let high = millis(range.high());
-    if low == high {
-        Decimal(low).to_string()
-    } else {
-        format!("{}–{}", Decimal(low), Decimal(high))
-    }
 }

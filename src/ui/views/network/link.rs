@@ -5,6 +5,7 @@ use flotilla_app::settings::network_change;
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{Links, NodeSelector, Verb};
 use flotilla_simulator::sim::{NetworkChange, NetworkConfig};
+use flotilla_text::i18n::with_decimal_sign;
 use yew::prelude::*;
 
 use super::texts::NetworkTexts;
@@ -80,7 +81,7 @@ pub(crate) fn LinkForm(
             period,
         };
         let onclick = on_act.reform(move |_| Act::Do(verb.clone()));
-        html! { <button type="button" aria-label={texts.make_intermittent(period)} {onclick}>{ period.to_string() }</button> }
+        html! { <button type="button" aria-label={texts.make_intermittent(period)} {onclick}>{ with_decimal_sign(period, texts.lang()) }</button> }
     });
     let set = on_act.reform(move |change| {
         Act::Do(Verb::Link {

@@ -9,7 +9,7 @@ use flotilla_app::session::view::{
 use flotilla_explain::wording::InWords;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::sim::{LegEnd, Probability};
-use flotilla_text::i18n::{Lang, catalogue, width_in_letters};
+use flotilla_text::i18n::{Lang, catalogue, width_in_letters, with_decimal_sign};
 
 use super::frame::Frame;
 use super::label::wrapped;
@@ -384,7 +384,11 @@ fn way_notes(way: LinkWay, texts: LinkTexts) -> Vec<String> {
         return notes;
     }
 
-    notes.extend(conditions.latency.map(|latency| latency.to_string()));
+    notes.extend(
+        conditions
+            .latency
+            .map(|latency| with_decimal_sign(latency, texts.lang())),
+    );
     notes.extend(loss);
     notes.extend(
         conditions

@@ -2,6 +2,7 @@
 
 use flotilla_app::typed_number::{NumberLimits, NumberUnit, read_number, read_whole};
 use flotilla_simulator::sim::SpanRange;
+use flotilla_text::i18n::with_decimal_sign;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FormData, HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
@@ -106,7 +107,7 @@ impl FilledForm {
             return Ok(());
         };
         let text = self.value(field.name).unwrap_or_default();
-        let is_shown = |number| text == Decimal(number).to_string();
+        let is_shown = |number| text == with_decimal_sign(Decimal(number), texts.lang());
 
         match field.value {
             FormValue::Number(shown, ..) if is_shown(shown) => {}

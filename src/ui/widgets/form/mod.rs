@@ -13,7 +13,7 @@ pub(crate) use filled::FilledForm;
 use flotilla_app::typed_number::{NumberLimits, NumberUnit};
 use flotilla_raft::Span;
 use flotilla_simulator::sim::{Probability, SpanRange};
-use flotilla_text::i18n::{catalogue, labelled};
+use flotilla_text::i18n::{catalogue, labelled, with_decimal_sign};
 use number_field::on_key;
 pub(crate) use number_field::read_field;
 use web_sys::HtmlInputElement;
@@ -140,15 +140,16 @@ impl FormField<'_> {
 
     fn control(&self, texts: FormTexts) -> Html {
         let Self { name, label, .. } = *self;
+        let lang = texts.lang();
         match &self.value {
-            FormValue::Number(number, ..) => number_input(name.into(), None, *number),
-            FormValue::Whole(number, ..) => number_input(name.into(), None, *number as f64),
+            FormValue::Number(number, ..) => number_input(name.into(), None, *number, lang),
+            FormValue::Whole(number, ..) => number_input(name.into(), None, *number as f64, lang),
             FormValue::Range(range, _) => {
-                let from = Some(labelled(label, texts.from(), texts.lang()));
-                let to = Some(labelled(label, texts.to(), texts.lang()));
+                let from = Some(labelled(label, texts.from(), lang));
+                let to = Some(labelled(label, texts.to(), lang));
 
-                let low = number_input(name.into(), from, millis(range.low()));
-                let high = number_input(upper(name), to, millis(range.high()));
+                let low = number_input(name.into(), from, millis(range.low()), lang);
+                let high = number_input(upper(name), to, millis(range.high()), lang);
                 Html::from_iter([low, "–".into(), high])
             }
             FormValue::Seed(seed, usual) => html! {
@@ -175,10 +176,10 @@ fn upper(name: &str) -> String {
     format!("{name}-end")
 }
 
-fn number_input(name: String, label: Option<String>, number: f64) -> Html {
+fn number_input(name: String, label: Option<String>, number: f64, lang: Lang) -> Html {
     html! {
         <input type="text" inputmode="decimal" spellcheck="false" {name} aria-label={label}
-            ~defaultValue={Decimal(number).to_string()} />
+            ~defaultValue={with_decimal_sign(Decimal(number), lang)} />
     }
 }
 
@@ -215,6 +216,6 @@ pub(crate) fn form(
     // The browser's own messages would be in its language, not the page's.
     html! {
         <form {class} novalidate=true autocomplete="off" {onchange} {onsubmit} {oninput}
-            onfocusin={select_on_focus} onmousedown={select_on_first_click} onkeydown={on_key}>{ content }</form>
+            onfocusin={select_on_focus} onmousedown={select_on_first_click} onkeydown={move |event| on_key(event, lang)}>{ content }</form>
     }
 }

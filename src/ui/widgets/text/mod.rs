@@ -6,7 +6,7 @@ mod number;
 
 pub use flotilla_text::i18n::Lang;
 pub(crate) use number::{
-    Decimal, at_least, command_text, count_text, cut, latency_text, round_up, within,
+    Decimal, at_least, command_text, count_text, cut, latency_text, millis_text, round_up, within,
 };
 use yew::prelude::*;
 

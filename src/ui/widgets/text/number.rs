@@ -1,13 +1,18 @@
-//! Formats numbers, which look the same in every language, and commands.
+//! Formats numbers and commands.
 
 use std::fmt;
 
 use flotilla_raft::Span;
+use flotilla_simulator::sim::SpanRange;
 use flotilla_simulator::sim::kv::Operation;
-use flotilla_text::i18n::{Lang, say};
+use flotilla_text::i18n::{Fractional, Lang, say, with_decimal_sign};
 
-/// Displays at most three decimals.
+use crate::ui::widgets::number::millis;
+
+/// Displays at most three decimals, after a point. For a reader, put it into a text or call `with_decimal_sign`.
 pub(crate) struct Decimal(pub(crate) f64);
+
+impl Fractional for Decimal {}
 
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -56,6 +61,17 @@ pub(crate) fn latency_text(span: Span) -> String {
     match span.as_micros() {
         micros @ 0..1_000 => format!("{micros} µs"),
         micros => format!("{} ms", count_text((micros + 500) / 1_000)),
+    }
+}
+
+/// Formats a range in milliseconds, without the unit.
+pub(crate) fn millis_text(range: SpanRange, lang: Lang) -> String {
+    let low = Decimal(millis(range.low()));
+    let high = Decimal(millis(range.high()));
+    if range.low() == range.high() {
+        with_decimal_sign(low, lang)
+    } else {
+        with_decimal_sign(format_args!("{low}–{high}"), lang)
     }
 }
 

@@ -23,7 +23,7 @@ pub(crate) fn use_clock(context: &RunContext, is_shown: bool, has_micros: bool) 
     let draw = use_callback(inputs, |_, (node, session, has_micros, lang)| {
         let now = Time(session.clock().max(0.0) as u64);
         let text = if *has_micros {
-            with_decimal_sign(&now.to_string(), *lang)
+            with_decimal_sign(now, *lang)
         } else {
             now.rounded_in(*lang)
         };

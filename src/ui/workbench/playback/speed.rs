@@ -2,11 +2,11 @@
 
 use flotilla_app::session::act::Act;
 use flotilla_app::session::{AUTOMATIC, RunView};
+use flotilla_text::i18n::{Lang, with_decimal_sign};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::texts::TransportTexts;
-use crate::ui::widgets::text::Decimal;
 
 /// The slider's stops, slowest first: divisors of real time, then factors. Each is about a quarter
 /// faster than the one before.
@@ -34,23 +34,23 @@ fn stop_of(speed: f64) -> usize {
 }
 
 /// A speed as a factor of real time: `1/80`, `1.5`.
-fn factor_text(speed: f64) -> String {
+fn factor_text(speed: f64, lang: Lang) -> String {
     if speed < 1.0 {
-        format!("1/{}", tenths(1.0 / speed))
+        format!("1/{}", tenths(1.0 / speed, lang))
     } else {
-        tenths(speed)
+        tenths(speed, lang)
     }
 }
 
-fn tenths(number: f64) -> String {
-    Decimal((number * 10.0).round() / 10.0).to_string()
+fn tenths(number: f64, lang: Lang) -> String {
+    with_decimal_sign((number * 10.0).round() / 10.0, lang)
 }
 
 /// The speed in a word or a number.
 pub(crate) fn pace(run: &RunView, texts: TransportTexts) -> String {
     match (run.reached, run.speed) {
-        (Some(speed), _) => texts.only(&factor_text(speed_at(stop_of(speed)))),
-        (None, Some(speed)) => format!("{} ×", factor_text(speed)),
+        (Some(speed), _) => texts.only(&factor_text(speed_at(stop_of(speed)), texts.lang())),
+        (None, Some(speed)) => format!("{} ×", factor_text(speed, texts.lang())),
         (None, None) => texts.auto().to_owned(),
     }
 }
@@ -58,8 +58,8 @@ pub(crate) fn pace(run: &RunView, texts: TransportTexts) -> String {
 /// The slider, and the button for the automatic pace.
 pub(crate) fn speed(run: &RunView, on_act: &Callback<Act>, texts: TransportTexts) -> Html {
     let description = match (run.speed, run.reached) {
-        (Some(speed), None) => texts.times_real(&factor_text(speed)),
-        (Some(speed), Some(_)) => texts.too_fast(&factor_text(speed)),
+        (Some(speed), None) => texts.times_real(&factor_text(speed, texts.lang())),
+        (Some(speed), Some(_)) => texts.too_fast(&factor_text(speed, texts.lang())),
         (None, None) => texts.automatic_hint().to_owned(),
         (None, Some(_)) => texts.automatic_too_fast().to_owned(),
     };
@@ -90,8 +90,8 @@ mod tests {
 
     #[test]
     fn slider_covers_speed_range() {
-        assert_eq!(factor_text(speed_at(0)), "1/1000");
-        assert_eq!(factor_text(speed_at(STOPS - 1)), "10");
+        assert_eq!(factor_text(speed_at(0), Lang::English), "1/1000");
+        assert_eq!(factor_text(speed_at(STOPS - 1), Lang::English), "10");
         for stop in 0..STOPS {
             assert_eq!(stop_of(speed_at(stop)), stop);
             assert!(stop == 0 || speed_at(stop) > speed_at(stop - 1));
@@ -100,8 +100,8 @@ mod tests {
 
     #[test]
     fn shows_speed_between_stops_exactly() {
-        assert_eq!(factor_text(1.0 / 75.0), "1/75");
-        assert_eq!(factor_text(0.4), "1/2.5");
-        assert_eq!(factor_text(1.5), "1.5");
+        assert_eq!(factor_text(1.0 / 75.0, Lang::English), "1/75");
+        assert_eq!(factor_text(0.4, Lang::English), "1/2.5");
+        assert_eq!(factor_text(1.5, Lang::English), "1.5");
     }
 }

@@ -1,19 +1,18 @@
 //! The tab that repeats the scenario with many seeds in a worker.
 
+mod table;
 pub(crate) mod texts;
 
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::Act;
-use flotilla_explain::wording::Rounded;
-use flotilla_raft::Span;
-use flotilla_search::experiment::{Distribution, Experiment, Quantity, Unit, for_any_seed};
-use flotilla_simulator::scenario::{Scenario, write};
-use flotilla_text::i18n::with_decimal_sign;
+use flotilla_search::experiment::{Experiment, OriginalRun};
+use flotilla_simulator::scenario::{Scenario, parse, write};
 use gloo_events::EventListener;
 use js_sys::Array;
+use table::table;
 use texts::SeedsTexts;
 use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
@@ -23,18 +22,14 @@ use super::context::RunContext;
 use crate::ui::browser::repeating::SEEDS;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::hooks::use_act;
-use crate::ui::widgets::text::{Decimal, at_least, use_lang};
+use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::{dom, fetch};
-
-/// The columns p50, p90 and p99, in thousandths.
-const QUANTILES: [u64; 3] = [500, 900, 990];
-const MAXIMUM: u64 = 1_000;
 
 struct Repetition {
     /// The script of the user's run.
     original: Scenario,
-    /// A version of `original` whose steps strike the same roles with every seed.
-    scenario: Scenario,
+    /// The runs of the table that the user has opened.
+    watched: RefCell<Vec<Rc<Scenario>>>,
     /// The results of all seeds outlive the tab.
     finished: OnceCell<Experiment>,
 }
@@ -42,9 +37,16 @@ struct Repetition {
 impl Repetition {
     /// `true` for the user's run, and for a run of the table.
     fn is_about(&self, script: &Scenario) -> bool {
-        [&self.original, &self.scenario]
-            .iter()
-            .any(|own| own.config == script.config && own.steps == script.steps)
+        let is_same = |own: &Scenario| own.config == script.config && own.steps == script.steps;
+        is_same(&self.original) || self.watched.borrow().iter().any(|own| is_same(own))
+    }
+
+    /// The run of the table with this seed. It begins from the same text as the worker, so that the runs are equal.
+    fn watch(&self, seed: u64) -> Option<Rc<Scenario>> {
+        let original = parse(&write(&self.original)).ok()?;
+        let scenario = Rc::new(OriginalRun::of(&original).with_seed(seed).scenario);
+        self.watched.borrow_mut().push(scenario.clone());
+        Some(scenario)
     }
 }
 
@@ -70,10 +72,9 @@ impl SeedsPart {
         let session = self.context.session.clone();
         let repetition = self.repetition.setter();
         let repeat = Callback::from(move |_| {
-            let original = session.script();
             repetition.set(Some(Rc::new(Repetition {
-                scenario: for_any_seed(&original),
-                original,
+                original: session.script(),
+                watched: RefCell::default(),
                 finished: OnceCell::new(),
             })));
         });
@@ -112,7 +113,7 @@ impl SeedsWorker {
         let worker =
             Worker::new_with_options(&fetch::versioned("repeat-worker.js"), &options).ok()?;
 
-        let text = write(&of.scenario);
+        let text = write(&of.original);
         let port = worker.clone();
         let failed = results.clone();
         let on_message = EventListener::new(&worker, "message", move |event| {
@@ -161,7 +162,6 @@ struct SeedsTableProps {
 fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
     let texts = SeedsTexts::new(use_lang());
     let results = use_state(|| Ok(None));
-    let scenario = &of.scenario;
     use_effect_with(of.clone(), {
         let results = results.setter();
         move |of| {
@@ -175,16 +175,14 @@ fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
         }
     });
 
-    // Show the run instead of the lesson's card.
-    let run = Scenario {
-        lesson: None,
-        ..scenario.clone()
-    };
-    let on_seed = use_act().reform(move |seed| {
-        Act::Open(Rc::new(Scenario {
-            seed,
-            ..run.clone()
-        }))
+    let on_act = use_act();
+    let on_seed = Callback::from({
+        let of = of.clone();
+        move |seed| {
+            if let Some(scenario) = of.watch(seed) {
+                on_act.emit(Act::Open(scenario));
+            }
+        }
     });
 
     let Ok(experiment) = &*results else {
@@ -195,114 +193,7 @@ fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
     html! {
         <>
             <progress max={SEEDS.to_string()} value={runs.to_string()} aria-label={texts.runs()} />
-            if let Some(experiment) = experiment { { table(scenario, experiment, &on_seed, texts) } }
+            if let Some(experiment) = experiment { { table(&of.original, experiment, &on_seed, texts) } }
         </>
     }
-}
-
-fn table(
-    scenario: &Scenario,
-    experiment: &Experiment,
-    on_seed: &Callback<u64>,
-    texts: SeedsTexts,
-) -> Html {
-    let lang = texts.lang();
-    // In the order of `Experiment::measured`.
-    let quantities = Quantity::ALL.map(|quantity| (quantity.get(lang), quantity.unit()));
-    let stretches = scenario
-        .measures
-        .iter()
-        .map(|measure| (&*measure.name, Unit::Time));
-    let names = quantities.into_iter().chain(stretches);
-    let mut rows = Vec::from_iter(names.zip(&experiment.measured));
-    // A load that skips operations keeps the waits short, so that row stands under theirs.
-    let skipped = rows.remove(Quantity::Skipped as usize);
-    rows.insert(Quantity::ClientWaits as usize + 1, skipped);
-
-    let failures = [
-        (
-            texts.failed_runs(experiment.failed),
-            experiment
-                .first_failed
-                .filter(|_| experiment.failed > experiment.left_out),
-        ),
-        (
-            texts.left_out(experiment.left_out),
-            experiment.first_left_out,
-        ),
-    ];
-    html! {
-        <>
-            for (text, seed) in failures {
-                if let Some(seed) = seed {
-                    <p><span class="warning">{ text }</span>{ " " }{ button("quiet", &texts.watch(seed), on_seed.reform(move |_| seed)) }</p>
-                }
-            }
-            <table>
-                <caption>{ texts.caption(&scenario.title, &scenario.until.rounded_in(lang)) }</caption>
-                <tr><td />{ for ["p50", "p90", "p99", texts.maximum()].map(|name| html! { <th>{ name }</th> }) }<td /></tr>
-                { for rows.iter().map(|&((name, unit), values)| row(name, unit, values, on_seed, texts)) }
-            </table>
-            for ((name, _), values) in rows {
-                if let Some(count @ 1..) = values.unfinished_runs() { <p class="hint">{ texts.unfinished(name, count) }</p> }
-            }
-        </>
-    }
-}
-
-fn row(
-    name: &str,
-    unit: Unit,
-    values: &Distribution,
-    on_seed: &Callback<u64>,
-    texts: SeedsTexts,
-) -> Html {
-    let text = |value, thousandths| {
-        let value = with_decimal_sign(&value_text(value, unit), texts.lang());
-        at_least(value, values.is_lower_bound(thousandths))
-    };
-    let quantiles = QUANTILES.map(|thousandths| match values.quantile(thousandths) {
-        Some(value) => text(value, thousandths),
-        None => "–".to_owned(),
-    });
-    let most = values.largest();
-
-    html! {
-        <tr>
-            <th scope="row">{ name }</th>
-            { for quantiles.map(|quantile| html! { <td>{ quantile }</td> }) }
-            <td class="maximum">
-                if let Some((value, seed)) = most {
-                    <button type="button" class="quiet" title={texts.watch(seed)}
-                        onclick={on_seed.reform(move |_: MouseEvent| seed)}>{ text(value, MAXIMUM) }</button>
-                } else {
-                    { "–" }
-                }
-            </td>
-            <td>{ plot(values, most.map_or(0, |(value, _)| value)) }</td>
-        </tr>
-    }
-}
-
-fn value_text(value: u64, unit: Unit) -> String {
-    match unit {
-        Unit::Time => Span(value).to_string(),
-        Unit::Count => value.to_string(),
-        Unit::Share => Decimal(value as f64 / 100.0).to_string(),
-    }
-}
-
-/// Plots the cumulative distribution.
-fn plot(values: &Distribution, most: u64) -> Html {
-    if most == 0 {
-        return Html::default();
-    }
-
-    let mut points = String::new();
-    for (value, share, _) in values.curve() {
-        let x = Decimal(value as f64 / most as f64);
-        let y = Decimal(1.0 - share);
-        points += &format!("{x},{y} ");
-    }
-    html! { <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true"><polyline {points} /></svg> }
 }

@@ -6,7 +6,9 @@ use flotilla_app::session::act::Act;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::settings::Setting;
 use flotilla_simulator::sim::{ClockRate, Config, SpanRange};
-use flotilla_text::i18n::{Lang, catalogue, labelled, list_with_and, width_in_letters};
+use flotilla_text::i18n::{
+    Lang, catalogue, labelled, list_with_and, width_in_letters, with_decimal_sign,
+};
 use yew::prelude::*;
 
 use super::SettingsTexts;
@@ -92,7 +94,7 @@ impl EffectTexts {
             } => self.far(server, latency),
             InEffect::Link(one, other, Some(latency)) => labelled(
                 &format!("{one} ↔ {other}"),
-                &latency.to_string(),
+                &with_decimal_sign(latency, self.lang()),
                 self.lang(),
             ),
             InEffect::Link(one, other, None) => self.link(one, other),

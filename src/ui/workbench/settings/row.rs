@@ -93,9 +93,12 @@ fn Row(props: &SettingRowProps) -> Html {
         }
     };
     let set_problem = problem.setter();
+
+    // Without a submit button, Enter does not submit a form with two fields.
+    let content = html! { <>{ props.children.clone() }<button type="submit" hidden=true /></> };
     html! {
         <div ref={node} {onfocusout} onreset={move |_| set_problem.set(None)}>
-            { form("", on_event, props.children.clone(), lang) }
+            { form("", on_event, content, lang) }
             if let Some(problem) = shown { <p class="problem" role="alert">{ problem }</p> }
         </div>
     }

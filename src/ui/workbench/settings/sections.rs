@@ -20,8 +20,8 @@ use crate::ui::views::network::texts::NetworkTexts;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::form::{FormValue, field};
-use crate::ui::widgets::number::{millis, percent};
-use crate::ui::widgets::text::{Decimal, Lang};
+use crate::ui::widgets::number::percent;
+use crate::ui::widgets::text::{Decimal, Lang, millis_text};
 
 /// The limit for counts, such as the entries of a message.
 const COUNT_MAX: u64 = 10_000;
@@ -189,7 +189,7 @@ impl SettingsProps {
                 values.push(if by_step.has_manual_timeouts {
                     texts.by_hand().to_owned()
                 } else {
-                    in_millis(raft.election_timeout)
+                    in_millis(raft.election_timeout, self.lang)
                 });
                 values.push(texts.heartbeat(raft.heartbeat));
                 values.extend(raft.pre_vote.then(|| "PreVote".to_owned()));
@@ -208,11 +208,11 @@ impl SettingsProps {
                 values.extend([retries, reads].map(str::to_owned));
             }
             SettingsSubject::Network => {
-                values.push(in_millis(by_step.network.latency));
+                values.push(in_millis(by_step.network.latency, self.lang));
                 values.push(loss(by_step.network.loss, texts));
             }
             SettingsSubject::Storage => {
-                values.push(texts.sync(&in_millis(config.disk.sync)));
+                values.push(texts.sync(&in_millis(config.disk.sync, self.lang)));
                 values.push(match raft.snapshot_after {
                     0 => texts.no_snapshots().to_owned(),
                     _ => texts.snapshots().to_owned(),
@@ -267,11 +267,6 @@ fn loss(share: Probability, texts: SettingsTexts) -> String {
     }
 }
 
-fn in_millis(range: SpanRange) -> String {
-    let low = Decimal(millis(range.low()));
-    if range.low() == range.high() {
-        format!("{low} ms")
-    } else {
-        format!("{low}–{} ms", Decimal(millis(range.high())))
-    }
+fn in_millis(range: SpanRange, lang: Lang) -> String {
+    format!("{} ms", millis_text(range, lang))
 }

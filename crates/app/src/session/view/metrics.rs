@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use flotilla_raft::{MessageKind, NodeId, Span, Term, Time};
-use flotilla_simulator::metrics::{Bin, CELL, Metric, Standstills, Traffic};
+use flotilla_simulator::metrics::{Bin, Metric, Metrics, Standstills, Traffic};
 use flotilla_timeline::{Branch, LaneState};
 
 /// With more changes of roles and terms, only the bins tell who was the leader.
@@ -68,14 +68,10 @@ impl LeaderPeriod {
 /// The metrics of the shown branch.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MetricsView {
-    /// The bins of the visible range.
+    /// The bins of the visible range. There is at least one.
     pub bins: Vec<Bin>,
-    /// Number of bins before the visible range.
-    pub first: u32,
-    /// The last bin before the visible range.
-    pub before: Option<Bin>,
-    /// Cells per bin.
-    pub width: u32,
+    /// The length of most bins. Those beside a standstill or the end differ.
+    pub usual_bin: Span,
     /// The simulated end of the branch.
     pub end: Time,
     /// The time at the left edge.
@@ -94,7 +90,7 @@ pub struct MetricsView {
     pub traffic: Vec<(MessageKind, Traffic)>,
     /// The sum of `traffic`.
     pub all: Traffic,
-    /// The time up to the playhead in which nothing could be committed.
+    /// The time up to the playhead in which the cluster stood still.
     pub stood_still: Span,
     /// The standstills of the whole branch.
     pub standstills: Standstills,
@@ -137,37 +133,46 @@ impl MetricsView {
         periods
     }
 
-    /// `true` if a standstill covers a part of the bin at `place`.
-    pub fn stood_still_in(&self, place: usize) -> bool {
+    /// The time that standstills cover of the bin at `place`.
+    pub fn stood_still_in(&self, place: usize) -> Span {
+        let begin = self.begin(place);
+        let until = self.until(place);
         let periods = &self.standstill_periods;
-        let next = periods.partition_point(|period| period.end <= self.begin(place));
-        periods
-            .get(next)
-            .is_some_and(|period| period.start < self.until(place))
-    }
-
-    /// Returns the duration of a bin.
-    pub fn bin(&self) -> Span {
-        CELL * u64::from(self.width)
+        let next = periods.partition_point(|period| period.end <= begin);
+        let within = periods[next..]
+            .iter()
+            .take_while(|period| period.start < until);
+        within.fold(Span::ZERO, |sum, period| {
+            sum + period.end.min(until).since(period.start.max(begin))
+        })
     }
 
     /// Returns the start of the bin at `place`.
     pub fn begin(&self, place: usize) -> Time {
-        Time((u64::from(self.first) + place as u64) * self.bin().as_micros())
+        Metrics::begin(self.bins[place].cells.start)
     }
 
     /// Returns the end of the bin at `place`, or of the branch if that is earlier.
     pub fn until(&self, place: usize) -> Time {
-        self.begin(place + 1).min(self.end)
+        Metrics::begin(self.bins[place].cells.end).min(self.end)
+    }
+
+    pub fn length(&self, place: usize) -> Span {
+        self.until(place).since(self.begin(place))
+    }
+
+    /// Turns a count of the bin at `place` into a rate. `None` for a last bin that has only just begun.
+    pub fn per_second(&self, place: usize, count: u32) -> Option<f64> {
+        let length = self.length(place);
+        let has_just_begun = self.until(place) == self.end && length * 2 < self.usual_bin;
+        (!has_just_begun).then(|| f64::from(count) * 1e6 / length.as_micros() as f64)
     }
 
     /// Returns the place of the visible bin nearest to `at`.
     pub fn place(&self, at: Time) -> usize {
-        // A bin that begins exactly at the end is still empty.
-        let at = at.0 - u64::from(at == self.end).min(at.0);
-        let place = at / self.bin().as_micros().max(1);
-        let place = place.saturating_sub(u64::from(self.first)) as usize;
-        place.min(self.bins.len().saturating_sub(1))
+        let cell = Metrics::cell(at);
+        let begun = self.bins.partition_point(|bin| bin.cells.start <= cell);
+        begun.saturating_sub(1)
     }
 
     /// Returns the position of `at` on the axis, from 0 at the left edge to 1 at the right.

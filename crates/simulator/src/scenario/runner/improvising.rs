@@ -56,6 +56,36 @@ impl<O: Observer> Runner<O> {
         Ok(())
     }
 
+    /// Runs to the moment of a step that is not in the script.
+    pub fn run_to_step(&mut self, step: &Step) {
+        while let Some(event) = self.next_time()
+            && !self.comes_before(step, event)
+        {
+            self.advance(step.at);
+        }
+        self.rest_until(step.at);
+    }
+
+    /// Takes a step now, whatever its own time, and leaves the script as it is. Returns the step with the moment at
+    /// which a script would need it.
+    ///
+    /// # Errors
+    /// If it cannot be done. The run is then unchanged.
+    pub fn take_unscripted(&mut self, mut step: Step) -> Result<Step, Obstacle> {
+        let now = self.world.now();
+        step.move_to(now);
+        step.after_events = self.taken_at(now);
+
+        self.prepare(&step.verb, &mut |_| {})?;
+        for action in step.verb.actions(&self.world)? {
+            self.act(action)?;
+            if self.scenario.places_clients(&step) {
+                self.state.world.place_clients();
+            }
+        }
+        Ok(step)
+    }
+
     /// Finishes the step before, and checks that this one is possible.
     fn prepare(&mut self, verb: &Verb, seen: &mut dyn FnMut(&Self)) -> Result<(), Obstacle> {
         if self.world.coverage().is_some() {

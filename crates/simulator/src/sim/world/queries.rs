@@ -207,6 +207,12 @@ impl World {
         records.filter(|record| record.ended.is_none())
     }
 
+    /// Like [`Self::open_operations`], without those that wait behind another of their client. It looks at all clients.
+    pub(crate) fn sent_operations(&self) -> impl Iterator<Item = &OperationRecord> {
+        let numbers = self.clients.iter().filter_map(Client::current);
+        numbers.filter_map(|number| self.operation(number))
+    }
+
     /// The number of operations that loads never asked for, because their client had too many waiting.
     pub const fn skipped_operations(&self) -> u64 {
         self.clients.skipped
