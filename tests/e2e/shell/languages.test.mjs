@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { eventually } from "../support/eventually.mjs";
 import { walk } from "../support/harness.mjs";
-import { alert, button, card, dropFiles, fromMenu, goes, loaded, node, openCard, pick, region, stand, words } from "../support/user.mjs";
+import { alert, button, card, dropFiles, fromMenu, goes, loaded, node, openCard, pick, reads, region, stand, words } from "../support/user.mjs";
 
 const CHINESE = /\p{Script=Han}/u;
 
@@ -103,4 +103,23 @@ walk("refusals appear in the page's language", async (page) => {
   const trace = await readFile(new URL("../../data/traces/etcd.ndjson", import.meta.url), "utf8");
   await dropFiles(page, ["etcd.ndjson", trace]);
   await page.getByText("ninguna violación · 11 de 15 propiedades comprobadas").waitFor();
+}, { locale: "es-ES" });
+
+walk("numbers have the language's decimal sign, and a user's value keeps its own", async (page) => {
+  const network = 'network = { latency = "20.5ms", loss = 0.025 }';
+  await page.evaluate((network) => {
+    window.flotilla.load(`title = "T"\nuntil = "9s"\n${network}\nstep = [{ at = "1s", put = { key = "x", value = "1.5 s" } }]`);
+    window.flotilla.pause();
+    window.flotilla.run_until(2_500_000);
+  }, network);
+  await button(page, /20,5 ms/).waitFor();
+  await button(page, "Relato").click();
+  await reads(page.locator(".story-rows"), /1,000 s.*x=1\.5 s/s);
+
+  await button(page, "Ajustes").click();
+  await button(page, /^Red 20,5 ms.*2,5 %/).click();
+  const loss = page.getByRole("textbox", { name: /^Pérdida/ });
+  assert.equal(await loss.inputValue(), "2,5");
+  await loss.press("ArrowUp");
+  await button(page, /^Red 20,5 ms.*3,5 %/).waitFor();
 }, { locale: "es-ES" });

@@ -111,9 +111,15 @@ walk("a phone reads the clients, the answer, the settings and a server's actions
 
   await fromMenu(page, words.story);
   const row = button(region(page, words.story), /You partitioned the network/).first();
+  // The clock races as on a slow phone, so the jump to the row's moment takes several frames.
+  await page.evaluate(() => {
+    let millis = performance.now();
+    performance.now = () => (millis += 20);
+  });
   await row.tap();
   await isSeen(page.locator(".log-name").last());
-  await isSeen(row);
+  await isSeen(row.and(page.locator("[aria-current] > *")));
+  await page.evaluate(() => delete performance.now);
 
   await fromMenu(page, words.settings);
   const settings = region(page, words.settings);

@@ -7,7 +7,7 @@ import { inflateSync } from "node:zlib";
 import pngjs from "pngjs";
 import { walk } from "../support/harness.mjs";
 import {
-  button, choose, counts, fromMenu, isMoment, moment, openTab, reads, region, seek, stand, tab, words, write,
+  button, choose, counts, fromMenu, isMoment, moment, openTab, reads, region, repeatSeeds, seek, stand, tab, words, write,
 } from "../support/user.mjs";
 
 // The fills of terms 1 and 2, and ink, all in the light theme.
@@ -148,6 +148,19 @@ walk("a picture of the logs includes all nine servers", async (page) => {
   const [svg] = await save(page, "Logs", SVG);
   for (let id = 1; id <= 9; id++) assert.match(`${svg.content}`, new RegExp(`>S${id}<`));
 }, { viewport: { width: 1280, height: 720 } });
+
+walk("a picture of 200 seeds has its curves, and explains its lower bounds", async (page) => {
+  await stand(page, 1_200_000, 'title = "T"\nuntil = "1200ms"\nstep = [{ at = "1s", crash = "leader" }]');
+  await repeatSeeds(page);
+  await page.locator("progress[value='200']").waitFor();
+  await region(page, words.seeds).evaluate((section) => section.scrollIntoView());
+
+  const [{ content }] = await save(page, words.metrics, SVG);
+  assert.match(`${content}`, /≥ marks a lower bound/);
+  // No other line of this picture has so many points.
+  const lengths = `${content}`.matchAll(/ d="([^"]*)"/g).map(([, points]) => points.split("L").length);
+  assert(lengths.some((length) => length > 50));
+});
 
 walk("a saved sentence keeps the space beside an entry", async (page) => {
   await stand(page, 2_000_000, SCENARIO);

@@ -100,7 +100,10 @@ walk("a setting starts a new run, Undo returns, and violations are named", async
   const [low, high] = ["from", "to"].map((end) => page.getByRole("textbox", { name: `Election timeout: ${end}` }));
   await enter(seed, "18446744073709551616");
   await reads(panel.getByRole("alert"), /^Enter a whole number/);
-  await enter(low, 400);
+  // Enter confirms the whole range, also in the field that has not changed.
+  await low.fill("400");
+  await low.press("Tab");
+  await high.press("Enter");
   await reads(panel.getByRole("alert").last(), /^The maximum must be at least the minimum/);
   await isMoment(page, own);
 

@@ -73,6 +73,13 @@ fn sign_that_may_mark_thousands_is_refused_with_both_readings() {
 }
 
 #[test]
+fn page_reads_its_own_decimal_comma() {
+    let spanish = |text| read_number(text, (0.0, 60_000.0, NumberUnit::Millis), Lang::Es);
+    assert_eq!(spanish("12,345"), Ok(12.345));
+    assert!(spanish("1,500").is_err());
+}
+
+#[test]
 fn limit_of_a_field_may_leave_one_reading() {
     let percent = |text| read_number(text, (0.0, 100.0, NumberUnit::Percent), Lang::English);
     assert_eq!(percent("1,125"), Ok(1.125));
