@@ -170,7 +170,10 @@ step = [{ at = "1s", crash = "all" }, { every = "100ms", times = 20, request = {
 "#;
     let rows = measured(scenario);
     assert_eq!(
-        [&rows["client waits"]["values"], &rows["failed"]["p50"]],
+        [
+            &rows["client waits"]["values"],
+            &rows["client waits"]["failed_operations"]
+        ],
         ["0", "20"]
     );
     assert!(
@@ -243,7 +246,7 @@ fn table_names_the_zero_rows_in_one_line() {
     let folder = Folder::new().with("s.toml", NEVER_A_LEADER);
     let table = folder.command("measure", ["s.toml", "--seeds", "1..3"]).out;
     assert!(
-        table.contains("\n0 in every run: unknown, skipped, failed\n"),
+        table.contains("\n0 in every run: unknown, skipped\n"),
         "{table}"
     );
     assert_eq!(table.matches("skipped").count(), 1);

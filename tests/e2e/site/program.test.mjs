@@ -172,7 +172,7 @@ walk("200 seeds say what went wrong, and name their run", async (page) => {
   await stand(page, 2_000_000, `${cluster}\nstep = [{ at = "1s", crash = "S1" }, { request = { put = "x", value = "1", node = "S1" } }]`);
   await repeatSeeds(page);
   await page.locator("progress[value='200']").waitFor();
-  const parts = /(\d+) of \1 operations failed.*leaves out \d+ runs.*Slow, up to 2 s.*client waiting time.*failed operations.*elections.*0 in every run: skipped/s;
+  const parts = /(\d+) of \1 operations failed.*leaves out \d+ runs.*Slow, up to 2 s.*client waiting time.*elections.*0 in every run: skipped/s;
   await reads(page.locator(".seeds"), parts);
 
   await stand(page, 1_000_000, 'title = "Other"\nnodes = 3');

@@ -17,7 +17,7 @@ const MAXIMUM: u64 = 1_000;
 pub const LOWER_BOUND: &str =
     "≥ marks a lower bound, because a run ended or a client gave up during the wait:";
 /// The columns of `--csv`. New ones go to the end, so that none moves.
-const COLUMNS: [&str; 18] = [
+const COLUMNS: [&str; 19] = [
     "file",
     "settings",
     "quantity",
@@ -36,6 +36,7 @@ const COLUMNS: [&str; 18] = [
     "unfinished_runs",
     "definitions",
     "not_linearizable",
+    "failed_operations",
 ];
 
 pub fn value_text(value: u64, unit: Unit) -> String {
@@ -206,6 +207,7 @@ struct QuantityRow {
     left_out: u64,
     unfinished: Option<UnfinishedWaits>,
     not_linearizable: Option<u64>,
+    failed_operations: Option<u64>,
 }
 
 #[derive(Serialize)]
@@ -239,6 +241,7 @@ impl QuantityRow {
             .filter_map(|(field, thousandths)| values.is_lower_bound(thousandths).then_some(field))
             .collect();
 
+        let clients = measurement.experiment.clients;
         Self {
             file: measurement.file.clone(),
             settings: measurement.settings(),
@@ -257,10 +260,8 @@ impl QuantityRow {
             unfinished: values
                 .unfinished_runs()
                 .map(|runs| UnfinishedWaits { runs, lower_bounds }),
-            not_linearizable: measurement
-                .experiment
-                .clients
-                .map(|clients| clients.not_linearizable),
+            not_linearizable: clients.map(|clients| clients.not_linearizable),
+            failed_operations: clients.map(|clients| clients.failed_operations),
         }
     }
 }

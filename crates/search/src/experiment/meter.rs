@@ -182,7 +182,6 @@ impl RunMeter {
         self.add(Quantity::Unfinished, [total(Total::Waiting)]);
         self.add(Quantity::Unknown, [total(Total::Unknown)]);
         self.add(Quantity::Skipped, [total(Total::Skipped)]);
-        self.add(Quantity::Failed, [total(Total::Failed)]);
 
         let stretches = self.stretches.into_iter().map(move |stretch| {
             let mut values = RunValues {

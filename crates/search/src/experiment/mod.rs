@@ -82,8 +82,6 @@ quantities! {
         text!("unknown outcomes");
     Skipped: Count, "skipped", "operations that a load never sent, because their client had too many waiting",
         text!("skipped operations");
-    Failed: Count, "failed", "operations that were refused, or found another value than they expected",
-        text!("failed operations");
 }
 
 /// The results of all runs of one scenario.

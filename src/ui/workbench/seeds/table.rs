@@ -68,15 +68,14 @@ fn rows<'a>(
     let mut rows =
         Vec::from_iter(rows.map(|((name, unit), values)| QuantityRow { name, unit, values }));
 
-    // Skipped and failed operations keep the waits short, so their rows stand under that of the waits.
-    rows[Quantity::ClientWaits as usize + 1..=Quantity::Failed as usize].rotate_right(2);
+    // A load that skips operations keeps the waits short, so that row stands under theirs.
+    rows[Quantity::ClientWaits as usize + 1..=Quantity::Skipped as usize].rotate_right(1);
     rows
 }
 
-/// The sentences above the table, each with a seed that shows it.
+/// The sentences above the table, each with the first seed that shows it, if that is known.
 fn warnings(experiment: &Experiment, texts: SeedsTexts) -> Vec<(String, Option<u64>)> {
     let clients = experiment.clients.unwrap_or_default();
-    let most_failed = experiment.measured[Quantity::Failed as usize].largest();
     let all = [
         (
             experiment.failed,
@@ -92,7 +91,7 @@ fn warnings(experiment: &Experiment, texts: SeedsTexts) -> Vec<(String, Option<u
         (
             clients.failed_operations,
             texts.failed_operations(clients.failed_operations, clients.operations),
-            most_failed.map(|(_, seed)| seed),
+            None,
         ),
         (
             experiment.left_out,
