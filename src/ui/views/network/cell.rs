@@ -32,7 +32,8 @@ pub(crate) struct LinkCellProps {
 #[component]
 pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
     let on_act = use_act();
-    let name = name(props, NetworkTexts::new(use_lang()));
+    let lang = use_lang();
+    let name = name(props, NetworkTexts::new(lang));
 
     let link = props.link;
     let choose = props.choose.clone();
@@ -55,7 +56,7 @@ pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
                 tabindex={if props.is_first { "0" } else { "-1" }} {onclick} {ondblclick}>
                 <span>{ shown }</span>
                 { for props.period.map(|period| html! { <small>{ format!("~{period}") }</small> }) }
-                { for props.overrides.into_iter().flat_map(|overrides| figures(overrides, texts.lang())).map(|figure| html! { <small>{ figure }</small> }) }
+                { for props.overrides.into_iter().flat_map(|overrides| figures(overrides, lang)).map(|figure| html! { <small>{ figure }</small> }) }
             </button>
         </td>
     }
