@@ -121,5 +121,6 @@ walk("numbers have the language's decimal sign, and a user's value keeps its own
   const loss = page.getByRole("textbox", { name: /^Pérdida/ });
   assert.equal(await loss.inputValue(), "2,5");
   await loss.press("ArrowUp");
+  await button(page, /^Red/).click();
   await button(page, /^Red 20,5 ms.*3,5 %/).waitFor();
 }, { locale: "es-ES" });

@@ -26,6 +26,7 @@ pub struct OriginalRun {
 struct OriginalStep {
     step: Step,
     servers: Vec<MetServer>,
+    had_leader: bool,
     /// The number of the read or write that the step has sent.
     operation: Option<u64>,
 }
@@ -53,11 +54,13 @@ impl OriginalRun {
         for step in &scenario.steps {
             run.run_to_step(step);
             let servers = MetServer::all(&step.verb, run.world());
+            let had_leader = run.world().leader().is_some();
             let is_taken = run.take_unscripted(step.clone()).is_ok();
             let has_sent = is_taken && step.verb.operation().is_some();
             steps.push(OriginalStep {
                 step: step.clone(),
                 servers,
+                had_leader,
                 operation: has_sent.then(|| run.world().tally().all()),
             });
         }
@@ -177,7 +180,9 @@ impl Attempt {
 
         let mut nearest = None;
         loop {
-            if let Some(taken) = self.try_step(original, &run) {
+            // Moved into an election, the crash of a follower would be another experiment.
+            let is_alike = run.world().leader().is_some() == original.had_leader;
+            if is_alike && let Some(taken) = self.try_step(original, &run) {
                 if taken.step.at > planned.at {
                     return Some(taken);
                 }

@@ -190,7 +190,6 @@ fn random_presses_meet_the_same_roles() {
         }
         counted += assert_repeats(&saved(&run), 20).len() as u64;
     }
-    println!("COUNTED {counted} of {}", 20 * runs);
     assert!(counted > 16 * runs, "{counted} of {}", 20 * runs);
 }
 
@@ -310,7 +309,7 @@ measure = [{{ name = "down", from = {{ roles = {{ {server} = "down" }} }}, to = 
 fn run_without_such_a_server_is_left_out() {
     // The only follower with a slow disk becomes the leader with some seeds.
     let original = scenario(
-        "title = 'T'\nnodes = 3\nnode = [{ id = 'S1', sync = '2ms' }]\nstep = [{ at = '2s', crash = 'S1' }]",
+        "title = 'T'\nnodes = 3\nnode = [{ id = 'S1', sync = '2ms' }]\nstep = [{ at = '1s', crash = 'S1' }]",
     );
     assert!(!meetings(&original)[0][0].is_leader);
 
@@ -333,6 +332,6 @@ fn run_without_such_a_server_is_left_out() {
         .scenario;
     assert_eq!(
         (left_out.steps.len(), left_out.until),
-        (0, at_millis(2_000))
+        (0, at_millis(1_000))
     );
 }
