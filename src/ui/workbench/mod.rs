@@ -81,9 +81,6 @@ pub(crate) fn use_workbench(app: &AppHandle) -> Rc<Workbench> {
     };
 
     use_effect(|| _ = phone::place_remark());
-    use_effect_with(app.state().details().shows_moment, |_| {
-        _ = phone::show_current_row()
-    });
 
     Rc::new(Workbench {
         picture_settings: use_state(PictureSettings::default),

@@ -39,10 +39,3 @@ pub(super) fn place_remark() -> Option<()> {
         .ok()?;
     remark.set_attribute(OVER_HEADLINE, "").ok()
 }
-
-/// A tap on a row of the story makes the sheet low. That row must stay in sight.
-pub(super) fn show_current_row() -> Option<()> {
-    let selector = ".of-phone .story-rows > [aria-current]";
-    dom::scroll_into_sight(&dom::document()?.query_selector(selector).ok()??);
-    Some(())
-}

@@ -41,6 +41,8 @@ impl StoryPart {
         let context = &self.context;
         let texts = StoryTexts::new(context.lang);
         let shows_every_event = context.app.state().details().shows_every_event;
+        // A tap on a row makes the sheet of a phone low.
+        let is_low = context.has_phone_sheets() && !context.has_tall_sheet();
         let on_switch = context
             .app
             .on(|is_on| Msg::Story(StoryMsg::ShowEveryEvent(is_on)));
@@ -52,7 +54,7 @@ impl StoryPart {
                 } else {
                     <StoryList key={format!("{:?} {:?}", context.run.id, context.still.0)} session={context.session.clone()}
                         story={context.session.story()} is_playing={context.run.playing} offers_what_if={context.is_lab()}
-                        on_request={&self.on_row_request} />
+                        keeps_current_in_sight={is_low && !context.run.playing} on_request={&self.on_row_request} />
                 }
                 <div class="story-foot row apart">
                     { checkbox(texts.every_event(), shows_every_event, &on_switch) }

@@ -111,15 +111,9 @@ walk("a phone reads the clients, the answer, the settings and a server's actions
 
   await fromMenu(page, words.story);
   const row = button(region(page, words.story), /You partitioned the network/).first();
-  // The clock races as on a slow phone, so the jump to the row's moment takes several frames.
-  await page.evaluate(() => {
-    let millis = performance.now();
-    performance.now = () => (millis += 20);
-  });
   await row.tap();
   await isSeen(page.locator(".log-name").last());
-  await isSeen(row.and(page.locator("[aria-current] > *")));
-  await page.evaluate(() => delete performance.now);
+  await isSeen(row);
 
   await fromMenu(page, words.settings);
   const settings = region(page, words.settings);
@@ -188,4 +182,19 @@ walk("the line under a phone's logs has one voice, and its header names only a v
   await stand(page, 500_000, `title = "T"\nnodes = 3\nstep = [${steps}]`);
   await reads(page.getByRole("banner"), /Election Safety violated at/);
   await isSeen(page.locator("#safety > span"));
+}, PHONE);
+
+walk("a phone keeps a tapped row of the story in sight, also after a slow jump", async (page) => {
+  const steps = '{ at = "9s", crash = "leader" }, { at = "10s", every = "1s", times = 6, put = { key = "x", value = "1" } }';
+  await stand(page, 20_000_000, `title = "T"\nuntil = "20s"\nstep = [${steps}]`);
+  await fromMenu(page, words.story);
+  const row = button(region(page, words.story), /^9\.\d+ s .*term 2/).last();
+
+  // The clock races as on a slow phone, so the jump takes several frames.
+  await page.evaluate(() => {
+    let millis = performance.now();
+    performance.now = () => (millis += 20);
+  });
+  await row.tap();
+  await isSeen(row.and(page.locator("[aria-current] > *")));
 }, PHONE);

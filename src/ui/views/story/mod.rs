@@ -17,7 +17,8 @@ use yew::prelude::*;
 use crate::ui::views::events::END_SLACK;
 use crate::ui::views::events::texts::EventsTexts;
 use crate::ui::widgets::arrows::{Arrow, move_focus};
-use crate::ui::widgets::hooks::{CLUSTER, focus_in_place};
+use crate::ui::widgets::dom;
+use crate::ui::widgets::hooks::{CLUSTER, focus_in_place, use_size};
 use crate::ui::widgets::text::use_lang;
 
 /// While the list follows a playing run, it renders only so many rows. They fill a high window.
@@ -29,6 +30,7 @@ pub(crate) struct StoryListProps {
     pub(crate) story: RunStory,
     pub(crate) is_playing: bool,
     pub(crate) offers_what_if: bool,
+    pub(crate) keeps_current_in_sight: bool,
     pub(crate) on_request: Callback<RowRequest>,
 }
 
@@ -68,6 +70,12 @@ pub(crate) fn StoryList(props: &StoryListProps) -> Html {
         .rev()
         .map(|row| row.number)
         .find(|&number| number <= reached);
+    use_row_in_sight(
+        &scroller,
+        current.filter(|_| props.keeps_current_in_sight),
+        count,
+    );
+
     let rows = story.rows().enumerate().skip(skipped).map(|(index, row)| {
         html! {
             <Row key={row.number} row={row.clone()} session={props.session.clone()} is_current={current == Some(row.number)}
@@ -111,6 +119,22 @@ pub(crate) fn StoryList(props: &StoryListProps) -> Html {
             }
         </div>
     }
+}
+
+/// Scrolls to the current row, which has this number. A slow jump reaches that row several frames after the tap, and the
+/// list may change its rows or its height even later.
+#[hook]
+fn use_row_in_sight(scroller: &NodeRef, number: Option<u64>, row_count: usize) {
+    let size = use_size(scroller);
+    use_effect_with(
+        (scroller.clone(), number, row_count, size),
+        |(scroller, number, ..)| {
+            let list = scroller.cast::<Element>().filter(|_| number.is_some());
+            if let Some(row) = list.and_then(|list| list.query_selector("[aria-current]").ok()?) {
+                dom::scroll_into_sight(&row);
+            }
+        },
+    );
 }
 
 #[derive(Clone, Copy)]

@@ -183,7 +183,7 @@ impl RunContext {
     }
 
     /// `true` if the side panel is a sheet at the foot of a phone. The choice of a cut needs the whole screen.
-    fn has_phone_sheets(&self) -> bool {
+    pub(super) fn has_phone_sheets(&self) -> bool {
         self.has_phone_frame()
             && self.arrangement.window.is_upright
             && self.arrangement.cut.is_none()
