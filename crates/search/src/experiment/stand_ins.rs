@@ -38,14 +38,19 @@ impl StandIns {
     }
 
     /// Gives each server that a step has met a stand-in with its standing. A server keeps its stand-in if that still
-    /// fits, so that a restart follows a crash. `None` if the world lacks such a server.
+    /// fits. Two stopped servers never trade places, so a restart follows its crash. `None` if the world lacks such a server.
     pub(super) fn matching(&self, met: &[MetServer], verb: &Verb, world: &World) -> Option<Self> {
+        let is_stopped = |id| world.server(id).is_some_and(|server| !server.is_running());
+
         let mut all = self.clone();
         let mut taken = NodeSet::EMPTY;
         for server in met {
+            let current = all.of(server.id);
             let others = world.servers().iter().map(Server::id);
-            let others = others.filter(|&id| server.standing.is_some() && !taken.contains(id));
-            all = std::iter::once(all.of(server.id))
+            let others = others
+                .filter(|&id| server.standing.is_some() && !taken.contains(id))
+                .filter(|&id| !(is_stopped(id) && is_stopped(current)));
+            all = std::iter::once(current)
                 .chain(others)
                 .map(|stand_in| all.with(server.id, stand_in))
                 .find(|all| server.fits(all, verb, world))?;
