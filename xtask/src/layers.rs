@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
+use crate::process::crate_folders;
+
 /// Each folder with all its modules, the lowest first. A module may use only those before it.
 ///
 /// The folder's own `lib.rs` or `mod.rs` is above them all, so its re-exports cannot hide a cycle.
@@ -65,10 +67,8 @@ fn dependencies_point_down() {
 /// `test = false` spares Cargo a test program for each of these crates, but it would skip their unit tests in silence.
 #[test]
 fn crates_with_unit_tests_run_them() {
-    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
-    for entry in crates.read_dir().expect("the folder exists") {
-        let folder = entry.expect("it can be read").path();
-        let manifest = fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
+    for folder in crate_folders().expect("the folders exist") {
+        let manifest = fs::read_to_string(folder.join("Cargo.toml")).expect("it is a text");
         if !manifest.lines().any(|line| line == "test = false") {
             continue;
         }

@@ -9,7 +9,7 @@ use std::{env, fs};
 use anyhow::Result;
 
 use crate::cores::Cores;
-use crate::process::{command, root, run, write_if_changed};
+use crate::process::{command, crate_folders, root, run, write_if_changed};
 use crate::tools::{self, WASM};
 
 const SETTINGS_FILE: &str = "target/page-checks.toml";
@@ -60,10 +60,9 @@ pub fn build(profile: PageProfile, cores: Cores) -> Result<()> {
 /// Prepares a command that lints or tests the page.
 pub fn cargo_for_checks(subcommand: &str, profile: PageProfile, cores: Cores) -> Result<Command> {
     let mut settings = format!("[profile.page.package]\nyew = {CHECKED}\nflotilla = {CHECKED}\n");
-    for entry in fs::read_dir(root().join("crates"))? {
-        let entry = entry?;
-        let name = entry.file_name().display().to_string();
-        if !name.starts_with("test-") && entry.path().is_dir() {
+    for folder in crate_folders()? {
+        let name = folder.file_name().unwrap_or_default().display().to_string();
+        if !name.starts_with("test-") {
             settings += &format!("flotilla-{name} = {CHECKED}\n");
         }
     }

@@ -21,6 +21,19 @@ pub fn target_dir() -> PathBuf {
     root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
+/// The folder of each package in `crates` and `extras`.
+pub fn crate_folders() -> Result<Vec<PathBuf>> {
+    let mut folders = Vec::new();
+    for parent in ["crates", "extras"] {
+        for entry in fs::read_dir(root().join(parent))? {
+            folders.push(entry?.path());
+        }
+    }
+    folders.retain(|folder| folder.join("Cargo.toml").is_file());
+    folders.sort();
+    Ok(folders)
+}
+
 /// Holds the pinned tools if the user has other versions installed.
 pub fn own_tools() -> PathBuf {
     target_dir().join("tools")

@@ -131,7 +131,7 @@ fn add_end_marks(site: &Path) -> Result<()> {
 fn recorder_program() -> Result<String> {
     macro_rules! read {
         ($($name:literal),+) => {
-            [$(fs::read_to_string(root().join(concat!("recorder/", $name, ".go")))?.as_str()),+]
+            [$(fs::read_to_string(root().join(concat!("extras/recorder/", $name, ".go")))?.as_str()),+]
         };
     }
     Ok(recorder::join(recorder::sources!(read)))

@@ -239,12 +239,12 @@ fn rustdoc(cargo: &mut Command) -> Result<()> {
 fn lint_go() -> Result<()> {
     run(command("go")
         .args(["vet", "./..."])
-        .current_dir(root().join("recorder")))?;
+        .current_dir(root().join("extras/recorder")))?;
 
-    let unformatted = output(command("gofmt").args(["-l", "recorder"]));
+    let unformatted = output(command("gofmt").args(["-l", "extras/recorder"]));
     ensure!(
         unformatted.as_deref() == Some(""),
-        "run `gofmt -w recorder`"
+        "run `gofmt -w extras/recorder`"
     );
     Ok(())
 }

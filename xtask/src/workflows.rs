@@ -27,7 +27,7 @@ fn trunk_watches_only_folders_with_sources() {
     let list = trunk.lines().find_map(|line| line.strip_prefix("watch = "));
     let folders: Vec<&str> = serde_json::from_str(list.unwrap()).unwrap();
 
-    for source in ["course", "crates", "src", "styles"] {
+    for source in ["course", "crates", "extras", "src", "styles"] {
         assert!(folders.contains(&source), "{source}");
     }
     for folder in folders {

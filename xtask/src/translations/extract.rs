@@ -54,7 +54,8 @@ struct EnglishText {
 /// All texts without translations. Equal texts with the same context are one message.
 pub fn template(root: &Path) -> Result<Catalog> {
     let mut files = Vec::new();
-    for folder in ["src/", "crates/", "course/"] {
+    // A text's first source decides its table, so the code comes before the course.
+    for folder in ["src/", "crates/", "extras/", "course/"] {
         let start = files.len();
         list(&root.join(folder), folder, &mut files)?;
         files[start..].sort();

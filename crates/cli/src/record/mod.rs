@@ -145,7 +145,7 @@ fn build(folder: &Path) -> io::Result<PathBuf> {
 fn recorder_program() -> String {
     macro_rules! include_sources {
         ($($name:literal),+) => {
-            [$(include_str!(concat!("../../../../recorder/", $name, ".go"))),+]
+            [$(include_str!(concat!("../../../../extras/recorder/", $name, ".go"))),+]
         };
     }
     program::join(program::sources!(include_sources))

@@ -1,6 +1,6 @@
 //! The recorder as one Go file. `xtask` includes this module, and puts that file into the site.
 
-/// The texts of the driver and of the probe. The macro `$read` turns the names of files in `recorder` into an array.
+/// The texts of the driver and of the probe. The macro `$read` turns the names of files in `extras/recorder` into an array.
 macro_rules! sources {
     ($read:ident) => {
         [

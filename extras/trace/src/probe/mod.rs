@@ -1,4 +1,4 @@
-//! Reads what the recorder (`recorder/`) writes about a student's Raft in MIT's lab.
+//! Reads what the recorder (`extras/recorder`) writes about a student's Raft in MIT's lab.
 //! `docs/own-raft-recordings.md` describes the format.
 //!
 //! A recording has every RPC, link and state at its source, so nothing is repaired. `witness` checks

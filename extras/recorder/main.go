@@ -8,7 +8,7 @@
 // (operands.go). Each server keeps a trail of when it last ran them, and with which values. From that, the probe writes
 // the statement behind a change, and how near the server came to each step.
 //
-// The recorder judges nothing: crates/trace does. The program flotilla contains the recorder as one Go file, and the
+// The recorder judges nothing: extras/trace does. The program flotilla contains the recorder as one Go file, and the
 // site offers that file as record.go.
 package main
 
