@@ -267,7 +267,7 @@ pub mod check {
 
 /// The grading of homework.
 pub mod course {
-    pub use flotilla_course::{Graded, grade_link};
+    pub use flotilla_grading::{Graded, grade_link};
 
     /// Grades a whole class.
     ///
@@ -275,7 +275,7 @@ pub mod course {
     /// work in the files, and [`GradedSubmission::of`](grading::GradedSubmission::of) grades it. A [`Roll`](grading::Roll)
     /// compares the students, and [`GradeExport`](grading::GradeExport) writes the results.
     pub mod grading {
-        pub use flotilla_course::grading::{
+        pub use flotilla_grading::{
             GradeExport, GradedSubmission, Inbox, ListChoices, Points, Problem, Roll, Submission,
             check_assignment,
         };

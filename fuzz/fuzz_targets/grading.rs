@@ -5,7 +5,7 @@
 
 use std::sync::LazyLock;
 
-use flotilla_course::grading::{
+use flotilla_grading::{
     GradeExport, GradedSubmission, Inbox, ListChoices, Points, ReplacedGrades, Roll,
 };
 use flotilla_simulator::scenario::{Scenario, parse};

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use flotilla_course::grading::{
+use flotilla_grading::{
     GradeExport, GradedSubmission, Inbox, ListChoices, Points, ReplacedGrades, Roll,
 };
 use flotilla_simulator::scenario::{Scenario, Step};

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use encoding_rs::{GBK, UTF_8, UTF_16LE, WINDOWS_1252};
 use flotilla_course as course;
-use flotilla_course::grading::Problem;
+use flotilla_grading::{Problem, grade_link};
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{Scenario, Step, Verb};
 use flotilla_text::util::csv;
@@ -365,7 +365,7 @@ put = { client = "c3", key = "x", value = "1" }
     run.steps.insert(1, step(1_500, verb(r#"isolate = "all""#)));
     let get = verb(r#"get = { client = "c4", key = "x" }"#);
     run.steps.push(step(2_500, get));
-    let graded = course::grade(&assignment, &[run]).expect("it can be graded");
+    let graded = flotilla_grading::grade(&assignment, &[run]).expect("it can be graded");
     let told: Vec<_> = { graded.iter() }
         .map(|task| (task.is_met(), task.steps, task.early, &task.failed))
         .collect();
@@ -394,7 +394,8 @@ fn run_counts_for_task_it_solves() {
         seed: 101,
         ..run.clone()
     };
-    let graded = course::grade(&assignment, &[run, of_old_seed]).expect("one can be graded");
+    let graded =
+        flotilla_grading::grade(&assignment, &[run, of_old_seed]).expect("one can be graded");
     let told: Vec<_> = { graded.iter() }
         .map(|task| (task.reached.is_some(), task.steps))
         .collect();
@@ -992,7 +993,7 @@ fn removed_answer_does_not_become_the_next_one() {
     };
 
     let is_met = |answers: &[&str]| {
-        let graded = course::grade_link(&homework(answers), &link);
+        let graded = grade_link(&homework(answers), &link);
         graded.map(|graded| graded[0].is_met())
     };
     assert_eq!(

@@ -1,6 +1,6 @@
 //! The names of saved files.
 
-use flotilla_course::grading::without_accents;
+use flotilla_grading::without_accents;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::{LIVE_TITLE, Scenario};
 use flotilla_timeline::share::Lecture;

@@ -4,8 +4,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use flotilla_course as course;
-use flotilla_course::grading::{is_archive, looks_handed_in};
 use flotilla_decision::check_figure;
+use flotilla_grading::{is_archive, looks_handed_in};
 use flotilla_simulator::scenario::{self, Error, Failure, FigureScript, MAX_FILE_BYTES, Scenario};
 use flotilla_text::util::encoding::{Decoded, decode};
 use flotilla_timeline::share::Lecture;

@@ -3,7 +3,7 @@
 use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
-use flotilla_course::grading::{
+use flotilla_grading::{
     FileRemark, GradeExport, Gradebook, GradedSubmission, Inbox, List, ListChoices, MAX_BYTES,
     Points, Problem, ReplacedGrades, Roll, Submission, check_assignment, doubt_about_dates,
     has_link, has_page_address, is_clutter, printable,

@@ -12,10 +12,9 @@ use flotilla_simulator::scenario::{Expectation, Failure, Scenario, Step, all_hol
 use flotilla_text::i18n::Lang;
 
 use super::attack::check_step;
-use super::grade::refused;
 use super::play::achieved_any;
 use super::puzzle::check_puzzle;
-use super::{open, play_what_if, reached, reseed, settle, solve, students_copy};
+use super::{open, play_what_if, reached, refused, reseed, settle, solve, students_copy};
 
 /// The seeds with which students will get the lesson.
 pub fn seeds_to_check(scenario: &Scenario, lesson: &Lesson) -> RangeInclusive<u64> {

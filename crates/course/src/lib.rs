@@ -1,19 +1,21 @@
-//! The course, and everything that plays or grades a [`Lesson`](flotilla_simulator::scenario::lesson::Lesson).
+//! The built-in course, and the code that plays a [`Lesson`](flotilla_simulator::scenario::lesson::Lesson).
 //!
-//! Authors write for each answer what would become true; the simulator finds out which answer is right. [`open`] runs
-//! to the opening of a card, [`settle`] finds its right answer, [`check`](check()) looks for mistakes with all seeds,
-//! and [`grade`](grade()) grades one student's homework; [`grading`] grades a class.
-//! [`play_attack`] attacks a step of an argument, and [`RivalLog`] and [`TwoGroups`] judge the attempts at a puzzle.
-//! A [`draft`] puts homework together, and [`students_copy`](students_copy()) takes the help out of it.
-//! [`COURSE`] lists the built-in lessons, and [`Recaps`] sums them up. The module `search` finds them, and the
-//! short `answers` to common questions.
+//! A lesson is a series of cards in a scenario file. For each answer to a question, the author writes a condition. The
+//! simulator then finds out which condition comes true, so no file has an answer key.
 //!
-//! `figures` has the runs and captions that the chapters play, and `challenge` finds the stops and dead ends of a
-//! challenge. The folder `frozen` keeps earlier worksheets, because work on them is still graded.
+//! | task | where |
+//! | --- | --- |
+//! | run to the opening of a card, and find its right answer | [`open`], [`settle`] |
+//! | find an author's mistakes, with every seed that a student can get | [`check`](check()) |
+//! | list, summarise and search the built-in lessons | [`COURSE`], [`Recaps`], [`SearchIndex`] |
+//! | play the figures of the chapters | [`FIGURES`] |
+//! | find the stops and dead ends of a challenge | [`challenge`] |
+//! | play an attack on a step of a proof, or judge an attempt at a puzzle | [`play_attack`], [`RivalLog`], [`TwoGroups`] |
+//! | put homework together, and remove the solutions from the students' copy | [`draft`], [`students_copy`](students_copy()) |
 //!
-//! The library `flotilla` has an example that [grades homework](../flotilla/index.html#grade-homework).
+//! The folder `frozen` keeps earlier editions of the worksheets, because lecturers still grade work on them.
 //!
-//! This crate does not know how a card is drawn, or what a browser remembers.
+//! This crate does not grade, draw a card, or know what a browser stores.
 
 mod answers;
 mod attack;
@@ -24,8 +26,6 @@ mod departure;
 pub mod draft;
 mod figures;
 pub mod glossary;
-mod grade;
-pub mod grading;
 mod guide;
 mod lab_notes;
 mod order;
@@ -39,7 +39,6 @@ mod search;
 mod sections;
 mod series;
 mod shuffle;
-mod similarity;
 mod students_copy;
 
 pub use answers::{AnswerRun, AnswerTopic, ShortAnswer};
@@ -48,7 +47,6 @@ pub use check::{check, right_answers, seeds_to_check};
 pub use condition::{condition_text, fact_text};
 pub use departure::Departure;
 pub use figures::{FIGURES, Figure, FigureMoment};
-pub use grade::{AnswerTo, Answered, Graded, grade, grade_link};
 pub use lab_notes::{KeptMoment, LabNotes};
 pub use order::{
     ADDED_CARDS, CHALLENGES, CHOSEN_LESSONS, COURSE, CourseLesson, PATH, RULE_CHALLENGES, TOUR,
@@ -58,7 +56,8 @@ pub use outline::{
     FigurePart, Illustration, OutlineChoice, OutlineContent, OutlineItem, OutlineQuiz,
 };
 pub use play::{
-    OpenCard, SettledQuestion, achieved, feedback, open, play_what_if, reached, settle, solve,
+    OpenCard, PATIENCE, SettledQuestion, achieved, feedback, open, play_what_if, reached, refused,
+    settle, solve,
 };
 pub use puzzle::{RivalLog, TwoGroups};
 pub use question_sets::{QUESTION_SETS, QuestionSet, ServerQuestion};
@@ -67,5 +66,4 @@ pub use search::{Keywords, Query, SearchHit, SearchIndex};
 pub use sections::{CHAPTERS, ChapterQuestion, ChapterSection, CourseChapter};
 pub use series::LessonSeries;
 pub use shuffle::reseed;
-pub use similarity::{Similarity, similarity};
 pub use students_copy::students_copy;

@@ -4,13 +4,15 @@ use std::sync::Arc;
 
 use flotilla_explain::Run;
 use flotilla_raft::{Span, Time};
-use flotilla_simulator::scenario::lesson::{Answer, Card, Phrase, Placeholders, Task};
+use flotilla_simulator::scenario::lesson::{
+    AllowedVerbs, Answer, Card, Phrase, Placeholders, Task,
+};
 use flotilla_simulator::scenario::{
-    ConditionOutcome, Expectation, Scenario, Step, TimedCondition, all_hold,
+    ConditionOutcome, Expectation, Scenario, Step, TimedCondition, all_hold, verb_name,
 };
 
 /// The time that a goal gets after the last step of its task.
-pub(super) const PATIENCE: Span = Span::from_secs(60);
+pub const PATIENCE: Span = Span::from_secs(60);
 
 /// The time that an act gets to take effect, before a task replies to it.
 const FEEDBACK_DELAY: Span = Span::from_millis(100);
@@ -216,4 +218,14 @@ pub fn achieved_any(run: &mut Run, card: &Card) -> bool {
     };
     *run = end;
     is_achieved
+}
+
+/// The time and verb of the step if it is forbidden.
+pub fn refused(
+    allowed: &AllowedVerbs,
+    step: &Step,
+    clients: &[String],
+) -> Option<(Time, &'static str)> {
+    let verb = verb_name(&step.verb, clients);
+    (!allowed.allows(verb)).then_some((step.at, verb))
 }

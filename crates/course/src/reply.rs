@@ -31,7 +31,7 @@ pub fn of_answer(lesson: &Lesson, card: &Card, place: usize) -> Option<String> {
 }
 
 /// `true` if the reply says that it was given to another version of the question.
-pub(super) fn is_outdated(lesson: &Lesson, card: &Card, reply: &str) -> bool {
+pub fn is_outdated(lesson: &Lesson, card: &Card, reply: &str) -> bool {
     let given = reply.split(' ').nth(2);
     given.is_some_and(|given| given.parse().ok() != version(lesson, card))
 }
@@ -70,7 +70,7 @@ pub fn choice(answers: &[Answer], reply: &str) -> Option<usize> {
 
 /// Like [`choice`], if the student had the answers `seen`. `None` if the lecturer has removed the chosen one, and its
 /// position now belongs to an answer that the student passed over.
-pub(super) fn choice_among_seen(answers: &[Answer], seen: &[Answer], reply: &str) -> Option<usize> {
+pub fn choice_among_seen(answers: &[Answer], seen: &[Answer], reply: &str) -> Option<usize> {
     let place = choice(answers, reply)?;
     let is_same = |answer: &Answer| text_hash(answer) == text_hash(&answers[place]);
     let was_chosen = choice(seen, reply).is_some_and(|chosen| is_same(&seen[chosen]));

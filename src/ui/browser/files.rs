@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::host::{ReadBytes, UserFile};
-use flotilla_course::grading::is_clutter;
+use flotilla_grading::is_clutter;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

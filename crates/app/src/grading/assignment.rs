@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use flotilla_course as course;
-use flotilla_course::grading::ModelAnswer;
+use flotilla_grading::ModelAnswer;
 use flotilla_simulator::scenario::Scenario;
 use flotilla_simulator::scenario::lesson::{Card, Lesson, Placeholders, Task};
 use flotilla_text::i18n::Lang;

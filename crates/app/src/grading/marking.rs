@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use flotilla_course::grading::{AnswerHash, AnswerMark, ListChoices, Markbook, Points};
+use flotilla_grading::{AnswerHash, AnswerMark, ListChoices, Markbook, Points};
 
 use super::Grades;
 use crate::context::Context;

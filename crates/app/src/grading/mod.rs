@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 pub use assignment::{Assignment, HomeworkTask, ItemPosition};
 use flotilla_course::draft::MatchingHomework;
-use flotilla_course::grading::{GradedSubmission, ListChoices, Points, fragments, scaled_points};
+use flotilla_grading::{GradedSubmission, ListChoices, Points, fragments, scaled_points};
 use flotilla_simulator::scenario::{self, MAX_FILE_BYTES, Scenario, Step};
 use flotilla_timeline::share;
 pub use loose_file::{FileRole, LooseFile};

@@ -1,6 +1,6 @@
 //! The points for each item of the homework, and the marks that count.
 
-use flotilla_course::grading::{GradeExport, MarkedExperiment, Points, ReplacedGrades};
+use flotilla_grading::{GradeExport, MarkedExperiment, Points, ReplacedGrades};
 
 use super::Grades;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use flotilla_course::grading::{GradedSubmission, Inbox, check_assignment};
+use flotilla_grading::{GradedSubmission, Inbox, check_assignment};
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::Step;
 use flotilla_simulator::sim::obstacle::Obstacle;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use flotilla_course::draft::{FrozenWorksheet, HomeworkDraft, MatchingHomework, ReadyWorksheet};
-use flotilla_course::grading::{
+use flotilla_grading::{
     ClassAnswers, GradedSubmission, Inbox, MAX_BYTES, Problem, Roll, Submission, check_assignment,
 };
 use flotilla_simulator::scenario::lesson::Lesson;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use flotilla_course::grading::Problem;
-use flotilla_course::{Graded, LabNotes, grade_link, reply};
+use flotilla_course::{LabNotes, reply};
 use flotilla_exam::ExerciseId;
+use flotilla_grading::{Graded, Problem, grade_link};
 use flotilla_simulator::scenario::Scenario;
 use flotilla_simulator::scenario::lesson::{Card, Task};
 use flotilla_timeline::Moment;

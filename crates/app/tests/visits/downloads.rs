@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use flotilla_app::Msg;
 use flotilla_app::host::UserFile;
-use flotilla_course::grading::doubt_about_dates;
+use flotilla_grading::doubt_about_dates;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::CRC_32;
 use itertools::join;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::grading::{FileRole, GradingMsg, MarkField, MarkingMsg, MarkingNote};
 use flotilla_app::learn::{CardMsg, LearnMsg, NotesMsg};
-use flotilla_course::grading::{GradeReplacement, ListChoices, Points, Problem};
+use flotilla_grading::{GradeReplacement, ListChoices, Points, Problem};
 use flotilla_text::i18n::Lang;
 
 use crate::browser::{Browser, StorageState, Tab, project_file};

@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 
 use flotilla_app::Msg;
 use flotilla_app::grading::{GradingMsg, MarkField, MarkingMsg};
-use flotilla_course::grading::Points;
+use flotilla_grading::Points;
 use test_support::Random;
 
 use crate::browser::{Browser, StorageState, Tab};

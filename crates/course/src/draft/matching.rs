@@ -9,7 +9,6 @@ use flotilla_simulator::scenario::{Scenario, parse};
 use flotilla_text::i18n::Lang;
 
 use super::{FrozenWorksheet, HomeworkDraft, ReadyWorksheet};
-use crate::grading::card_texts;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum HomeworkOrigin {
@@ -96,7 +95,7 @@ impl MatchingHomework {
         let shared = cards.clone().filter(|card| {
             copy.cards
                 .iter()
-                .any(|other| other.id == card.id && card_texts(other) == card_texts(card))
+                .any(|other| other.id == card.id && other.texts() == card.texts())
         });
         cards.count() + copy.cards.len() - 2 * shared.count()
     }

@@ -164,6 +164,21 @@ impl Card {
         self.is_graded() || self.task.is_experiment()
     }
 
+    /// The texts that a student reads, the question or the task first.
+    pub fn texts(&self) -> Vec<&Phrase> {
+        match &self.task {
+            Task::Do { ask, .. } => vec![ask, &self.text],
+            Task::Experiment { steps, ask } => vec![ask, &self.text, steps],
+            Task::Predict { ask, answers, .. } => {
+                let answers = answers.iter().map(|answer| &answer.text);
+                [ask, &self.text].into_iter().chain(answers).collect()
+            }
+            Task::Look(_) | Task::Exercise { .. } | Task::Step(_) | Task::Puzzle(_) => {
+                vec![&self.text]
+            }
+        }
+    }
+
     /// Any one of these solves the task. Empty for other cards.
     pub fn goals(&self) -> Vec<Expectation> {
         let Task::Do { goal, .. } = &self.task else {

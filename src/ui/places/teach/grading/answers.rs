@@ -7,8 +7,8 @@ use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::grading::{Grades, GradingMsg, HomeworkTask};
 use flotilla_course::LabNotes;
-use flotilla_course::grading::{EqualAnswers, Markbook};
 use flotilla_explain::wording::Rounded;
+use flotilla_grading::{EqualAnswers, Markbook};
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;
 

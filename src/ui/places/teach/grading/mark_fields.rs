@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::grading::{Grades, GradingMsg, MarkField, MarkingMsg};
-use flotilla_course::grading::{AnswerMark, EqualAnswers, Markbook, MarkedExperiment, Points};
+use flotilla_grading::{AnswerMark, EqualAnswers, Markbook, MarkedExperiment, Points};
 use flotilla_text::i18n::width_in_letters;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};

@@ -15,7 +15,7 @@ use flotilla_app::by_address::ByAddress;
 use flotilla_app::grading::{FileRole, Grades, Grading, GradingMsg};
 use flotilla_app::job::JobKind;
 use flotilla_course::draft::{HomeworkOrigin, MatchingHomework};
-use flotilla_course::grading::{FileRemark, doubt_about_dates, has_work};
+use flotilla_grading::{FileRemark, doubt_about_dates, has_work};
 use flotilla_simulator::scenario::RecountNote;
 use flotilla_text::i18n::list;
 pub(in crate::ui::places) use notes::notes_beside_run;

@@ -2,7 +2,7 @@
 //! its columns will change.
 
 use flotilla_app::grading::{Grades, GradingMsg, MarkingMsg};
-use flotilla_course::grading::{GradeReplacement, List, ListChoices, Points, scaled_points};
+use flotilla_grading::{GradeReplacement, List, ListChoices, Points, scaled_points};
 use flotilla_text::i18n;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

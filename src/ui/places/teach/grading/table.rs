@@ -4,7 +4,7 @@
 use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::grading::{Grades, GradingMsg, HomeworkTask, ItemPosition, PointScheme};
-use flotilla_course::grading::{GradedSubmission, MarkedExperiment, Points, Problem};
+use flotilla_grading::{GradedSubmission, MarkedExperiment, Points, Problem};
 use flotilla_text::i18n::paragraph;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The texts of *Grade homework*, and of the note about one submission.
 
-use flotilla_course::grading::Points;
+use flotilla_grading::Points;
 use flotilla_text::i18n::catalogue;
 
 catalogue! {

@@ -2,7 +2,7 @@
 
 use flotilla_app::Msg;
 use flotilla_app::grading::{GradingMsg, HomeworkTask};
-use flotilla_course::Graded;
+use flotilla_grading::Graded;
 use yew::prelude::*;
 
 use super::table::{name, problems};

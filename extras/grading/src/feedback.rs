@@ -6,8 +6,7 @@ use flotilla_text::util::csv::begins_formula;
 use itertools::join;
 use regex_lite::Regex;
 
-use super::{GradeExport, Points, printable};
-use crate::{AnswerTo, Answered, Graded};
+use super::{AnswerTo, Answered, GradeExport, Graded, Points, printable};
 
 /// Begins Flotilla's part of a feedback.
 const MARK: &str = "Results from Flotilla. ";

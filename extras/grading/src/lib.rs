@@ -1,8 +1,14 @@
-//! Grades a whole class. The page and `flotilla grade` both use this module, so they give the same table.
+//! Grades homework. The page and `flotilla grade` both use this crate, so they give the same table.
 //!
-//! [`check_assignment`] comes first. An [`Inbox`] finds a [`Submission`] for each student in the files that were handed
-//! in. [`GradedSubmission::of`] grades one, [`Roll`] compares it with the others, and [`GradeExport`] writes the results.
-//! The caller reads the files.
+//! [`grade_link`] grades one student's work: it repeats their steps in the lecturer's own cluster, and checks their
+//! replies.
+//!
+//! For a class, call [`check_assignment`] first. An [`Inbox`] finds a [`Submission`] for each student in the files that
+//! were handed in. [`GradedSubmission::of`] grades one, [`Roll`] compares it with the others, and [`GradeExport`] writes
+//! the results. The caller reads and writes the files.
+//!
+//! This crate is an extra: the lab and the course do not depend on it. The library `flotilla` has an example that
+//! [grades homework](../flotilla/index.html#grade-homework).
 
 mod archive;
 mod assignment;
@@ -15,6 +21,7 @@ mod dates;
 mod downloads;
 mod encoding;
 mod feedback;
+mod grade;
 mod inbox;
 mod join;
 mod limits;
@@ -31,6 +38,7 @@ mod problem;
 mod replacement;
 mod roll;
 mod roster;
+mod similarity;
 mod submission;
 mod table;
 mod written;
@@ -38,10 +46,10 @@ mod written;
 pub use assignment::check_assignment;
 pub use canvas::{Gradebook, GradebookColumn};
 pub use change::ItemChange;
-pub(crate) use change::card_texts;
 pub use choices::GradeChoices;
 pub use completion::{ListChoices, scaled_points};
 pub use flotilla_simulator::scenario::lesson::Points;
+pub use grade::{AnswerTo, Answered, Graded, grade, grade_link};
 pub use inbox::{Inbox, MAX_BYTES, is_archive, is_clutter, looks_handed_in};
 pub use limits::GradingLimit;
 pub use links::{fragments, has_link, has_page_address, has_work};
@@ -54,6 +62,7 @@ pub use person::{Person, without_accents};
 pub use problem::{FileRemark, Problem};
 pub use replacement::{GradeReplacement, ReplacedGrades};
 pub use roll::Roll;
+pub use similarity::{Similarity, similarity};
 pub use submission::{GradedSubmission, Submission};
 pub use table::{GradeExport, printable};
 pub use written::{ClassAnswers, EqualAnswers, MarkedAnswer, MarkedExperiment};

@@ -1,11 +1,11 @@
 //! Checks an assignment before anybody is graded by it.
 
+use flotilla_course::reseed;
 use flotilla_simulator::scenario::Scenario;
 use flotilla_timeline::share::SharedRun;
 
 use super::Problem;
-use crate::grade::grade_with_pauses;
-use crate::reseed;
+use super::grade::grade_with_pauses;
 
 /// Grades a student who does nothing. It awaits `pause` every few milliseconds.
 ///

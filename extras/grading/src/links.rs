@@ -192,7 +192,7 @@ mod tests {
 
     #[test]
     fn cut_link_takes_no_letter_from_the_next_row() {
-        let link = include_str!("../../../../tests/data/links/live.txt").trim();
+        let link = include_str!("../../../tests/data/links/live.txt").trim();
         let (cut, last) = link.split_at(link.len() - 1);
         assert_eq!(unwrapped(&format!("#{cut}\n{last}")), format!("#{link}"));
         let rows = format!("#{cut}\n{last}na,#{link}");

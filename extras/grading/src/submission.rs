@@ -2,20 +2,20 @@
 
 use std::sync::Arc;
 
+use flotilla_course::LabNotes;
+use flotilla_course::reply::ANSWERED_BEFORE;
 use flotilla_simulator::scenario::lesson::{Lesson, Task};
 use flotilla_simulator::scenario::{self, Scenario, Step};
 use flotilla_timeline::Moment;
 use flotilla_timeline::share::{self, ShareError, SharedRun};
 
 use super::downloads::{self, Download, OtherDownloads};
+use super::grade::grade_with_pauses;
 use super::limits::MAX_WORKS;
 use super::notice::{changed_items, deserve_same_grade};
 use super::person::{is_name, shortened};
 use super::platform::Account;
-use super::{ItemChange, Person, Points, Problem};
-use crate::grade::grade_with_pauses;
-use crate::reply::ANSWERED_BEFORE;
-use crate::{Graded, LabNotes};
+use super::{Graded, ItemChange, Person, Points, Problem};
 
 #[derive(Clone, PartialEq, Default)]
 pub struct Submission {

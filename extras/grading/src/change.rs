@@ -1,6 +1,7 @@
 //! Compares an item with the copy that a student had. Each link holds that copy, so this also works for the links of
 //! older pages. A student can forge their copy: it gives warnings, and never a grade.
 
+use flotilla_course::reply;
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, Answer, Card, Phrase, Task};
 use flotilla_simulator::scenario::{Expectation, Fact, Scenario, Verb};
@@ -8,7 +9,6 @@ use flotilla_text::i18n::{Lang, say};
 use flotilla_timeline::share::SharedRun;
 
 use super::person::shortened;
-use crate::reply;
 
 /// The gravest difference between the lecturer's item and the student's.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -106,8 +106,8 @@ impl ItemChange {
 
 /// The text to quote, if the student's copy has one that the card lacks.
 fn other_text<'a>(card: &Card, copy: &'a Card) -> Option<&'a Phrase> {
-    let assigned = card_texts(card);
-    let copied = card_texts(copy);
+    let assigned = card.texts();
+    let copied = copy.texts();
     let text = copied.iter().find(|text| !assigned.contains(text))?;
 
     // Nothing can be quoted of an introduction that was added.
@@ -185,17 +185,4 @@ fn script(run: &Scenario) -> Vec<(Time, Verb)> {
     let steps = run.steps.iter();
     let steps = steps.filter(|step| !step.is_by_user() && !matches!(step.verb, Verb::Expect(_)));
     steps.map(|step| (step.at, step.verb.clone())).collect()
-}
-
-/// The texts that a student reads, the question or the task first.
-pub(crate) fn card_texts(card: &Card) -> Vec<&Phrase> {
-    match &card.task {
-        Task::Do { ask, .. } => vec![ask, &card.text],
-        Task::Experiment { steps, ask } => vec![ask, &card.text, steps],
-        Task::Predict { ask, answers, .. } => {
-            let answers = answers.iter().map(|answer| &answer.text);
-            [ask, &card.text].into_iter().chain(answers).collect()
-        }
-        Task::Look(_) | Task::Exercise { .. } | Task::Step(_) | Task::Puzzle(_) => vec![&card.text],
-    }
 }

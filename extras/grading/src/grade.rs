@@ -4,19 +4,18 @@
 use std::fmt;
 use std::sync::Arc;
 
+use flotilla_course::{PATIENCE, open, refused, reply, reseed, settle};
 use flotilla_exam::{Exercise, ExerciseId};
 use flotilla_explain::Run;
 use flotilla_explain::wording::on_one_line;
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::lesson::{AllowedVerbs, Card, Task};
-use flotilla_simulator::scenario::{Advance, MAX_DURATION, Scenario, Step, Verb, verb_name};
+use flotilla_simulator::scenario::lesson::{Card, Task};
+use flotilla_simulator::scenario::{Advance, MAX_DURATION, Scenario, Step, Verb};
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::at_once::at_once;
 use flotilla_timeline::share::SharedRun;
 
-use super::grading::Problem;
-use super::play::PATIENCE;
-use super::{open, reply, reseed, settle};
+use super::Problem;
 
 /// The maximum number of ticks after a task has opened.
 const MAX_TICKS: u64 = 1_000_000;
@@ -506,14 +505,4 @@ async fn run_to_goal(
         }
     }
     lost
-}
-
-/// The time and verb of the step if it is forbidden.
-pub(super) fn refused(
-    allowed: &AllowedVerbs,
-    step: &Step,
-    clients: &[String],
-) -> Option<(Time, &'static str)> {
-    let verb = verb_name(&step.verb, clients);
-    (!allowed.allows(verb)).then_some((step.at, verb))
 }

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use super::person::{IdentityKey, is_name, is_typo, name_key};
+use super::similarity::{Fingerprint, fingerprints, similarity};
 use super::{GradedSubmission, Person, Problem};
-use crate::similarity::{Fingerprint, fingerprints, similarity};
 
 /// A student or a group: the place of its first submission.
 type Party = usize;

@@ -6,8 +6,7 @@ use flotilla_text::util::csv;
 use itertools::join;
 use serde_json::{Value, json};
 
-use super::{GradedSubmission, Inbox, MarkedExperiment, Points, ReplacedGrades};
-use crate::{Answered, Graded};
+use super::{Answered, Graded, GradedSubmission, Inbox, MarkedExperiment, Points, ReplacedGrades};
 
 pub struct GradeExport<'a> {
     pub assignment: &'a Scenario,

@@ -7,8 +7,7 @@ use flotilla_text::i18n::{Lang, list, paragraph, say};
 use flotilla_timeline::share::ShareError;
 
 use super::inbox::has_extension;
-use super::{GradingLimit, ItemChange};
-use crate::Similarity;
+use super::{GradingLimit, ItemChange, Similarity};
 
 /// An error in a submission, or an oddity that the lecturer should see. A single string is the path of a file.
 #[derive(Clone, PartialEq, Debug)]
