@@ -284,7 +284,8 @@ pub mod course {
 
 /// Exam questions about logs.
 pub mod exam {
-    pub use flotilla_exam::{Answers, EntryId, Fate, Logs, ReadingError};
+    pub use flotilla_exam::{Answers, EntryId, Fate};
+    pub use flotilla_typed_logs::{ReadingError, TypedLogs as Logs};
 }
 
 /// The languages of Flotilla's sentences.

@@ -3,18 +3,19 @@
 
 #![no_main]
 
-use flotilla_exam::{Answers, Logs, read_log};
+use flotilla_exam::Answers;
 use flotilla_text::i18n::Lang;
+use flotilla_typed_logs::{TypedLogs, read_log};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {
     if let Err(problem) = read_log(text) {
         assert!(!problem.say(Lang::English).is_empty());
     }
-    match Logs::read(text) {
+    match TypedLogs::read(text) {
         Err(error) => assert!(!error.problem.say(Lang::English).is_empty()),
         Ok(logs) => {
-            assert_eq!(Logs::read(&logs.to_string()).as_ref(), Ok(&logs));
+            assert_eq!(TypedLogs::read(&logs.to_string()).as_ref(), Ok(&logs));
             assert_eq!(Answers::of(&logs).elections.len(), logs.all().len());
         }
     }

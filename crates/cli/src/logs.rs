@@ -5,10 +5,11 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use flotilla_exam::proof::{self, Repair};
-use flotilla_exam::{Answers, Claim, EntryId, Fate, Logs, Possibility, Reading, ReadingError};
+use flotilla_exam::{Answers, Claim, EntryId, Fate, Logs, Possibility};
 use flotilla_raft::{NodeId, Term};
 use flotilla_simulator::scenario::{self, MAX_FILE_BYTES};
 use flotilla_text::i18n::Lang;
+use flotilla_typed_logs::{Reading, ReadingError, TypedLogs, say_possibility};
 use itertools::join;
 use serde_json::{Value, json};
 
@@ -81,7 +82,7 @@ fn question(arguments: &LogsArguments) -> Result<(Reading, Option<Repair>), Stri
     for name in &arguments.down {
         down.insert(server(&reading.logs, name)?);
     }
-    reading.logs = reading.logs.with_down(down);
+    reading.logs = TypedLogs(reading.logs.0.with_down(down));
     let [leader, follower] = &arguments.repair[..] else {
         return Ok((reading, None));
     };
@@ -146,7 +147,7 @@ fn as_json(reading: &Reading, answers: &Answers, repair: Option<&Repair>) -> Val
         "notes": Vec::from_iter(notes.iter().map(|note| note.say(LANG))),
         "warning": premise.as_ref().map(|premise| premise.say(LANG)),
         "possible": answers.possibility.verdict(),
-        "reason": answers.say_possibility(premise.as_ref(), LANG),
+        "reason": say_possibility(&answers.possibility, premise.as_ref(), LANG),
         "electable": answers.electable(),
         "entries": Vec::from_iter(entries),
     });
@@ -224,7 +225,7 @@ fn answers_as_text(reading: &Reading, answers: &Answers) -> String {
     let mut lines = vec![logs.say_cluster(LANG)];
     lines.push(format!(
         "\n{}",
-        answers.say_possibility(reading.premise.as_ref(), LANG)
+        say_possibility(&answers.possibility, reading.premise.as_ref(), LANG)
     ));
     if let Possibility::Possible(history) = &answers.possibility {
         lines.extend(history.iter().map(|term| format!("  {}", term.say(LANG))));

@@ -15,14 +15,12 @@ pub use exercise::{
 };
 use flotilla_logs::fate_groups;
 pub use flotilla_logs::{
-    ChoiceLabel, Claim, Correction, Election, EntryId, EntryVerdict, Fate, FateGroup, History,
-    Impossibility, Logs, LogsProblem, LostElection, MAX_ENTRIES, MAX_SERVERS, OfferedReading,
-    Possibility, Reading, ReadingChoice, ReadingError, ReadingNote, ReadingPremise, RefusedVote,
-    TermHistory, fates, read_log, witness,
+    Claim, Election, EntryId, EntryVerdict, Fate, FateGroup, History, Impossibility, Logs,
+    LostElection, Possibility, RefusedVote, TermHistory, fates, witness,
 };
 use flotilla_raft::NodeSet;
 pub use flotilla_simulator::scenario::StartFlaw;
-use flotilla_text::i18n::{Lang, list_with_and, paragraph, say};
+use flotilla_text::i18n::{Lang, list_with_and, say};
 
 pub const FIGURE_7: &str = "\
 leader: 1 1 1 4 4 5 5 6 6 6
@@ -75,15 +73,6 @@ impl Answers {
     pub fn electable(&self) -> NodeSet {
         let won = self.elections.iter().filter(|election| election.wins);
         won.map(|election| election.candidate).collect()
-    }
-
-    /// The verdict on whether the logs can occur, with the remarks that it may contradict.
-    pub fn say_possibility(&self, premise: Option<&ReadingPremise>, lang: Lang) -> String {
-        let mut sentences = vec![self.possibility.say(lang)];
-        if self.possibility.verdict() == Some(true) {
-            sentences.extend(premise.and_then(|premise| premise.say_unchecked_roles(lang)));
-        }
-        paragraph(sentences, lang)
     }
 
     pub fn say_electable(&self, lang: Lang) -> String {

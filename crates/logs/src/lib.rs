@@ -1,6 +1,6 @@
 //! The model of a few logs: who can win, which entries are safe, and whether the logs can occur.
 //!
-//! It also reads the logs that people type. It does not know the simulator, and runs nothing.
+//! This crate does not know the simulator, and runs nothing.
 //!
 //! The answers are exact for Raft without membership changes, snapshots and lost disks. Every server handles the terms
 //! in rising order, so a history can be sorted by term. In each term either nothing happens, or there is one
@@ -21,18 +21,13 @@ mod history;
 mod impossibility;
 mod logs;
 mod past;
-mod read;
 
 pub use elections::{Election, RefusedVote};
 pub use fates::{EntryVerdict, Fate, FateGroup, fates};
 pub use history::{Claim, History, TermHistory, witness};
 pub use impossibility::{Impossibility, LostElection};
-pub use logs::{EntryId, Logs};
+pub use logs::{EntryId, GivenLog, Logs, MAX_SERVERS};
 pub use past::Possibility;
-pub use read::{
-    ChoiceLabel, Correction, LogsProblem, MAX_ENTRIES, MAX_SERVERS, OfferedReading, Reading,
-    ReadingChoice, ReadingError, ReadingNote, ReadingPremise, read_log,
-};
 pub use {
     fates::groups as fate_groups,
     impossibility::contradiction,

@@ -6,6 +6,9 @@ use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, list, list_with_and, paragraph, say};
 use itertools::join;
 
+/// The largest cluster that a question may have.
+pub const MAX_SERVERS: usize = 9;
+
 /// By Log Matching, an index and a term identify an entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct EntryId {
@@ -24,6 +27,19 @@ pub fn rank(log: &[Term]) -> Rank {
 pub fn shared_len(one: &[Term], other: &[Term]) -> usize {
     let pairs = one.iter().zip(other);
     pairs.take_while(|(one, other)| one == other).count()
+}
+
+/// What a question says about one server.
+#[derive(Clone, Debug)]
+pub struct GivenLog {
+    pub id: NodeId,
+    /// The server's name in the question, if it differs from its id.
+    pub label: Option<String>,
+    /// From the first index that the question shows.
+    pub terms: Vec<Term>,
+    pub is_down: bool,
+    /// `true` if the question gives only the last entry, or no log at all.
+    pub is_partial: bool,
 }
 
 /// The log of each server, as the terms of its entries.
@@ -54,6 +70,28 @@ impl Logs {
             partial: NodeSet::EMPTY,
             all,
         }
+    }
+
+    /// Takes the servers in the order of the question. All logs share `beginning` entries before the given ones.
+    ///
+    /// # Panics
+    /// Unless there are 1 to [`NodeId::MAX`] servers, numbered from S1 without a gap.
+    pub fn of_question(beginning: usize, servers: Vec<GivenLog>) -> Self {
+        let mut logs = Self::new(vec![vec![Term(1); beginning]; servers.len()]);
+        logs.beginning = beginning;
+        logs.order = servers.iter().map(|server| server.id).collect();
+
+        for server in servers {
+            logs.all[server.id.index()].extend(server.terms);
+            logs.labels[server.id.index()] = server.label;
+            if server.is_down {
+                logs.down.insert(server.id);
+            }
+            if server.is_partial {
+                logs.partial.insert(server.id);
+            }
+        }
+        logs
     }
 
     /// The complete logs, from index 1.

@@ -15,8 +15,8 @@ use flotilla_text::i18n::{Lang, paragraph, say};
 
 use super::history::{History, TermHistory};
 use super::impossibility::{Impossibility, LostElection, contradiction};
+use super::logs::MAX_SERVERS;
 use super::logs::{Logs, Rank, rank, shared_len};
-use super::read::MAX_SERVERS;
 
 /// The most comparisons of states in one search.
 const BUDGET: usize = 2_000_000;

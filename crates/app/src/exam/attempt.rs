@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use flotilla_exam::{EntryId, Exercise, ExerciseId, Kind, LogsProblem, Marks, read_log};
+use flotilla_exam::{EntryId, Exercise, ExerciseId, Kind, Marks};
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
+use flotilla_typed_logs::{LogsProblem, read_log};
 use serde_json::json;
 
 use super::ExamMsg;

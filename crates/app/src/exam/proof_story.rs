@@ -63,14 +63,14 @@ fn conclusion(proof: &Scenario, claim: Claim, lang: Lang) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use flotilla_exam::Logs;
     use flotilla_exam::proof::scenario;
     use flotilla_raft::NodeId;
+    use flotilla_typed_logs::TypedLogs;
 
     use super::*;
 
     fn story_of_win(logs: &str, winner: usize) -> Vec<String> {
-        let logs = Logs::read(logs).expect("these are logs");
+        let logs = TypedLogs::read(logs).expect("these are logs").0;
         let claim = Claim::Wins(NodeId::from_index(winner));
         let proof = scenario(&logs, claim, Lang::English).expect("the server can win");
         story(&proof, Some(claim), Lang::English)

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use flotilla_exam::{
-    Answers, Election, EntryId, FateGroup, Logs, LogsProblem, Reading, ReadingError, ReadingNote,
-    ReadingPremise, proof,
-};
+use flotilla_exam::{Answers, Election, EntryId, FateGroup, Logs, proof};
 use flotilla_raft::NodeId;
+use flotilla_typed_logs::{
+    LogsProblem, Reading, ReadingError, ReadingNote, ReadingPremise, TypedLogs,
+};
 
 pub struct AnsweredLogs {
     pub logs: Logs,
@@ -68,14 +68,15 @@ impl Question {
             Ok(reading) => {
                 question.notes = reading.other_notes().cloned().collect();
                 question.premise = reading.premise;
-                question.last = Some(AnsweredLogs::new(reading.logs));
+                question.last = Some(AnsweredLogs::new(reading.logs.0));
             }
             Err(why) => {
                 question.last = match (&*why.problem, &why.choices[..]) {
                     (LogsProblem::Empty, _) => None,
                     // The reader is asked to confirm these logs.
                     (LogsProblem::Ignored(_), [as_read]) => {
-                        Logs::read(&as_read.text).ok().map(AnsweredLogs::new)
+                        let logs = TypedLogs::read(&as_read.text).ok();
+                        logs.map(|logs| AnsweredLogs::new(logs.0))
                     }
                     _ => last,
                 };

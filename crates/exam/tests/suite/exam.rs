@@ -2,7 +2,6 @@
 
 mod exercises;
 mod exhaustive;
-mod reading;
 mod repair;
 
 use std::sync::Arc;
@@ -14,10 +13,12 @@ use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, Span, Term, Time};
 use flotilla_simulator::scenario::{parse, write};
 use flotilla_text::i18n::Lang;
+use flotilla_typed_logs::TypedLogs;
 use itertools::join;
 
 fn read(text: &str) -> Logs {
-    Logs::read(text).unwrap_or_else(|error| panic!("{text:?}: {error:?}"))
+    let logs = TypedLogs::read(text);
+    logs.unwrap_or_else(|error| panic!("{text:?}: {error:?}")).0
 }
 
 fn rank(log: &[Term]) -> (Option<Term>, usize) {
@@ -61,11 +62,15 @@ fn replay_fates(logs: &Logs) {
             (Claim::Committed(it.entry), true, Fate::Doomed),
         ] {
             let history = witness(logs, claim);
-            assert_eq!(history.is_none(), it.fate == impossible, "{logs} {claim:?}");
+            assert_eq!(
+                history.is_none(),
+                it.fate == impossible,
+                "{logs:?} {claim:?}"
+            );
             if let Some(history) = history {
                 let end = Logs::new(replay(logs.all(), &history));
                 let expected = if ends_with_entry { end.all().len() } else { 0 };
-                assert_eq!(end.holders(it.entry).len(), expected, "{logs} {claim:?}");
+                assert_eq!(end.holders(it.entry).len(), expected, "{logs:?} {claim:?}");
             }
         }
     }
@@ -197,7 +202,7 @@ fn real_logs_are_possible() {
                 continue;
             }
             let history =
-                witness(&logs, Claim::Occurs).unwrap_or_else(|| panic!("seed {seed}: {logs}"));
+                witness(&logs, Claim::Occurs).unwrap_or_else(|| panic!("seed {seed}: {logs:?}"));
             assert_eq!(
                 replay(&vec![Vec::new(); logs.all().len()], &history),
                 logs.all()

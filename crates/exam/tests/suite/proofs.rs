@@ -10,10 +10,11 @@ use flotilla_raft::{LogIndex, Term};
 use flotilla_simulator::scenario::{Advance, Report, Scenario, write};
 use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::Lang;
+use flotilla_typed_logs::TypedLogs;
 use test_support::{FOREVER, Random, at_millis, s};
 
 fn read(text: &str) -> Logs {
-    Logs::read(text).expect("these are logs")
+    TypedLogs::read(text).expect("these are logs").0
 }
 
 fn entry(index: u64, term: u64) -> EntryId {
@@ -25,7 +26,8 @@ fn entry(index: u64, term: u64) -> EntryId {
 
 #[track_caller]
 fn proof(logs: &Logs, claim: Claim) -> Scenario {
-    scenario(logs, claim, Lang::English).unwrap_or_else(|| panic!("no run for {claim:?} of {logs}"))
+    scenario(logs, claim, Lang::English)
+        .unwrap_or_else(|| panic!("no run for {claim:?} of {logs:?}"))
 }
 
 /// Saves the scenario, and runs the file with another seed.
@@ -90,10 +92,10 @@ fn check(logs: &Logs, claim: Claim) {
         }
         Claim::Occurs => final_logs(&run) == logs.all() && proof.config.start.is_empty(),
     };
-    assert!(is_proved, "{claim:?} of {logs}");
+    assert!(is_proved, "{claim:?} of {logs:?}");
     if claim != Claim::Occurs {
         let start = proof.config.start.iter().map(|start| &start.log);
-        assert!(start.eq(logs.all()), "{claim:?} of {logs}");
+        assert!(start.eq(logs.all()), "{claim:?} of {logs:?}");
     }
 }
 
@@ -222,7 +224,7 @@ fn real_follower_answers_as_the_exercise_says() {
         let exercise = Exercise::new(ExerciseId { kind, level, seed });
         let asked = exercise.request.as_ref().expect("this kind has one");
         let proof = request(&exercise.logs, asked, Lang::English);
-        let proof = proof.unwrap_or_else(|| panic!("no run for {asked:?} of {}", exercise.logs));
+        let proof = proof.unwrap_or_else(|| panic!("no run for {asked:?} of {:?}", exercise.logs));
         let answer = Marks::Reply {
             success: proof.title.contains("accepts"),
             log: final_logs(&passed(&proof)).swap_remove(asked.follower.index()),

@@ -2,7 +2,8 @@
 
 use flotilla_app::exam::{AnsweredLogs, ExamMsg};
 use flotilla_app::{Msg, ReachMsg};
-use flotilla_exam::{Claim, Election, Fate, FateGroup, Possibility, ReadingPremise};
+use flotilla_exam::{Claim, Election, Fate, FateGroup, Possibility};
+use flotilla_typed_logs::{ReadingPremise, say_possibility};
 use yew::prelude::*;
 
 use super::ExamView;
@@ -53,7 +54,7 @@ impl ExamView<'_> {
     ) -> Html {
         html! {
             <p>
-                <span class="exam-verdict" role="status">{ self.named(&answered.answers.say_possibility(premise, self.texts.lang())) }</span>{ " " }
+                <span class="exam-verdict" role="status">{ self.named(&say_possibility(&answered.answers.possibility, premise, self.texts.lang())) }</span>{ " " }
                 if answered.answers.possibility.verdict() == Some(true) { { self.show_me(self.texts.show_how(), Claim::Occurs) } }
             </p>
         }

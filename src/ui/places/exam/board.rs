@@ -6,9 +6,10 @@ use std::rc::Rc;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::exam::AnsweredLogs;
 use flotilla_app::session::view::RowTerms;
-use flotilla_exam::{Correction, EntryId, ExerciseSubject, Fate, MAX_ENTRIES, Request};
+use flotilla_exam::{EntryId, ExerciseSubject, Fate, Request};
 use flotilla_raft::{LogIndex, NodeId, NodeSet};
 use flotilla_text::i18n::{labelled, width_in_letters};
+use flotilla_typed_logs::{Correction, MAX_ENTRIES};
 use yew::prelude::*;
 
 use super::texts::ExamTexts;

@@ -208,7 +208,9 @@ impl ExamView<'_> {
             .request
             .is_some()
             .then(|| self.proof_button(texts.show_request(), Proven::Reply));
-        let question = Route::Exam(ExamRoute::Question(Some(exercise.logs.to_string())));
+        let question = Route::Exam(ExamRoute::Question(Some(flotilla_typed_logs::write(
+            &exercise.logs,
+        ))));
 
         html! {
             <section class="exam-result stack" id={EXERCISE_RESULT} tabindex="-1" aria-label={texts.result()}>

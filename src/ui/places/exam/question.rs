@@ -2,7 +2,8 @@
 
 use flotilla_app::exam::{AnsweredLogs, ExamMsg, Question, is_blank};
 use flotilla_app::session::view::shortened;
-use flotilla_exam::{LogsProblem, OfferedReading, ReadingError, examples};
+use flotilla_exam::examples;
+use flotilla_typed_logs::{LogsProblem, OfferedReading, ReadingError};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -119,7 +119,7 @@ fn compare_fates(logs: &Logs, terms: u64) {
             count if count == leaders.len() => Fate::Safe,
             _ => Fate::Uncertain,
         };
-        assert_eq!(it.fate, expected, "{logs}\n{:?}", it.entry);
+        assert_eq!(it.fate, expected, "{logs:?}\n{:?}", it.entry);
     }
     replay_fates(logs);
 }
@@ -176,9 +176,9 @@ fn servers_that_are_down_change_only_the_next_election() {
                     .filter(|&voter| rank(logs.log(voter)) <= rank(logs.log(id)))
                     .count();
                 let wins = up.contains(id) && 2 * votes > state.len();
-                assert_eq!(answers.electable().contains(id), wins, "{logs}");
+                assert_eq!(answers.electable().contains(id), wins, "{logs:?}");
                 let history = witness(&logs, Claim::Wins(id));
-                assert_eq!(history.is_some(), wins, "{logs}");
+                assert_eq!(history.is_some(), wins, "{logs:?}");
                 assert!(
                     history
                         .iter()
@@ -186,7 +186,7 @@ fn servers_that_are_down_change_only_the_next_election() {
                         .all(|it| it.voters.intersection(down).is_empty())
                 );
             }
-            assert_eq!(answers.entries, fates(&all_up), "{logs}");
+            assert_eq!(answers.entries, fates(&all_up), "{logs:?}");
         }
     }
 }

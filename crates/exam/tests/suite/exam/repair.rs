@@ -55,7 +55,7 @@ fn steps_follow_figure_2() {
                 assert_eq!(
                     repair.steps,
                     by_figure_2(logs.log(leader), logs.log(follower)),
-                    "{logs}\n{leader} {follower}"
+                    "{logs:?}\n{leader} {follower}"
                 );
                 repairs += 1;
             }

@@ -1,7 +1,7 @@
 //! Forms that the reader does not know. Each gets a question, or a refusal with an example that works.
 
-use flotilla_logs::{Logs, Reading};
 use flotilla_text::i18n::Lang::English;
+use flotilla_typed_logs::{Reading, TypedLogs};
 
 /// Checks the message, and the logs after each answer.
 #[track_caller]
@@ -11,14 +11,14 @@ fn assert_stops(text: &str, message: &str, readings: &[&str]) {
     assert!(said.contains(message), "{text}: {said}");
 
     let logs = error.offers(English).map(|choice| {
-        let logs = Logs::read(choice.text).expect(choice.text);
+        let logs = TypedLogs::read(choice.text).expect(choice.text);
         logs.to_string().replace('\n', " / ")
     });
     assert_eq!(Vec::from_iter(logs), readings, "{text}");
 
     if said.contains("such as") {
         let example = said.rsplit(['“', '”']).nth(1).expect(&said);
-        assert!(Logs::read(example).is_ok(), "{said}");
+        assert!(TypedLogs::read(example).is_ok(), "{said}");
     }
 }
 

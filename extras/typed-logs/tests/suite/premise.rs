@@ -1,7 +1,7 @@
 //! An answer says what it rests on, a choice what it drops, and a refusal what to type.
 
-use flotilla_logs::{Logs, Reading, ReadingNote};
 use flotilla_text::i18n::Lang::English;
+use flotilla_typed_logs::{Reading, ReadingNote, TypedLogs};
 
 fn warning(text: &str) -> Option<String> {
     Some(Reading::of(text).expect(text).premise?.say(English))
@@ -150,7 +150,7 @@ fn refusal_ends_with_an_example_that_can_be_read() {
         let refusal = Reading::of(text).expect_err(text).say(English);
         let example = refusal.rsplit(['“', '”']).nth(1).expect(&refusal);
         assert!(
-            refusal.contains(advice) && Logs::read(example).is_ok(),
+            refusal.contains(advice) && TypedLogs::read(example).is_ok(),
             "{refusal}"
         );
     }

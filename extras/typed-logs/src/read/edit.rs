@@ -1,11 +1,12 @@
 //! Corrects a reading. Each correction returns a new text, which is then read like any other.
 
+use flotilla_logs::Logs;
 use flotilla_raft::{LogIndex, NodeId};
 
 use super::row::TypedRow;
 use super::table::TypedTable;
 use super::table_of;
-use crate::Logs;
+use crate::TypedLogs;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Correction {
@@ -29,18 +30,18 @@ impl Correction {
     pub fn apply(self, logs: &Logs) -> Option<String> {
         let mut table = self.table(logs)?;
         let text = table.to_string();
-        if Logs::read(&text).is_ok() {
+        if TypedLogs::read(&text).is_ok() {
             return Some(text);
         }
 
         // Brackets settle what the plain text leaves open.
         table.change_rows(&|row| row.has_brackets = true);
-        Some(table.to_string()).filter(|text| Logs::read(text).is_ok())
+        Some(table.to_string()).filter(|text| TypedLogs::read(text).is_ok())
     }
 
     fn table(self, logs: &Logs) -> Option<TypedTable> {
         let mut table = table_of(logs);
-        let place = |id| logs.order.iter().position(|&other| other == id);
+        let place = |id| logs.order().iter().position(|&other| other == id);
 
         match self {
             Self::ToggleDown(id) => {
@@ -55,7 +56,7 @@ impl Correction {
                 close_gaps(&mut table);
             }
             Self::LeaveOutColumn(index) => {
-                if logs.partial != logs.unknown() {
+                if logs.partial() != logs.unknown() {
                     return None;
                 }
                 let column = index.0.checked_sub(table.first_index)? as usize;
@@ -73,7 +74,7 @@ impl Correction {
                 table.remove_heading(place);
                 close_gaps(&mut table);
             }
-            Self::Swap if logs.partial.is_empty() && logs.down.is_empty() => {
+            Self::Swap if logs.partial().is_empty() && logs.down().is_empty() => {
                 table.rows = columns(&table.rows)?
             }
             Self::Swap => return None,

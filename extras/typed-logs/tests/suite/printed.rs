@@ -1,11 +1,11 @@
 //! Logs as programs print them, and tables with a damaged heading.
 
-use flotilla_logs::{Logs, LogsProblem, Reading};
 use flotilla_text::i18n::Lang;
+use flotilla_typed_logs::{LogsProblem, Reading, TypedLogs};
 
 /// The logs as Flotilla writes them, on one line.
 fn read(text: &str) -> String {
-    match Logs::read(text) {
+    match TypedLogs::read(text) {
         Ok(logs) => logs.to_string().replace('\n', " / "),
         Err(error) => format!("{:?}", error.problem),
     }
@@ -80,7 +80,7 @@ fn slice_is_found_after_any_words() {
         ),
     ] {
         let text = format!("{before}[{{0 <nil>}} {{1 7}} {{3 8}}]{after}\nS2: [{{0 <nil>}}]");
-        let logs = Logs::read(&text).unwrap();
+        let logs = TypedLogs::read(&text).unwrap();
         assert!(
             logs.to_string().starts_with(&format!("{name}: 1 3\n")),
             "{logs}"
@@ -103,13 +103,13 @@ DBG (LEADER)[2][5]: log: [{0 <nil>} {1 70} {5 33}] <- index[2], commitIndex[2]";
     );
 
     // Two lines of one server are no cluster, and the first answer leaves no placeholder behind.
-    let question = Logs::read(&text.replace("[1][5]", "[0][5]")).unwrap_err();
+    let question = TypedLogs::read(&text.replace("[1][5]", "[0][5]")).unwrap_err();
     assert!(!question.choices[0].text.contains("[0 "), "{question:?}");
 }
 
 #[test]
 fn refusal_names_the_damaged_pair() {
-    let error = Logs::read("S1: 1:1 2:1 3:4\nS2: 1:1 2:l 3:4").unwrap_err();
+    let error = TypedLogs::read("S1: 1:1 2:1 3:4\nS2: 1:1 2:l 3:4").unwrap_err();
     assert_eq!(*error.problem, LogsProblem::NotATerm("2:l".to_owned()));
     assert_eq!(error.line, Some(2));
 }
@@ -153,7 +153,7 @@ fn last_entries_decide_who_can_win() {
     for (name, short, long) in [("logterm", 6, 7), ("term", 6, 7), ("logterm", 5_999, 6_000)] {
         let rows = [(0, short), (1, long), (2, long)];
         let rows = rows.map(|(id, index)| format!("m{id} [{name}: 2, index: {index}]"));
-        let logs = Logs::read(&rows.join("\n")).unwrap();
+        let logs = TypedLogs::read(&rows.join("\n")).unwrap();
 
         assert_eq!(logs.partial(), logs.servers());
         assert_eq!(logs.electable(), test_support::set(&[2, 3]), "{rows:?}");
@@ -182,12 +182,12 @@ fn damaged_heading_shifts_no_index() {
         (",5,6,7,8", "S1,1,1,2,3\nS2,1,1,,"),
         ("index\t1\t2\t3\t4", "S1\t1\t1\t2\t3\nS2\t1\t1\t\t"),
     ] {
-        let right = Logs::read(&format!("{heading}\n{rows}")).unwrap();
+        let right = TypedLogs::read(&format!("{heading}\n{rows}")).unwrap();
         for (at, digit) in heading.match_indices(char::is_numeric) {
             for damage in ["", "l", "?", &format!("l{digit}")] {
                 let text = format!("{}{damage}{}\n{rows}", &heading[..at], &heading[at + 1..]);
                 assert!(
-                    Logs::read(&text).ok().is_none_or(|logs| logs == right),
+                    TypedLogs::read(&text).ok().is_none_or(|logs| logs == right),
                     "{text}"
                 );
             }

@@ -3,13 +3,14 @@
 //!
 //! If nothing in the text decides, a note names the doubtful server, or the premise quotes the doubtful remark.
 
+use flotilla_logs::Logs;
+
 use super::clauses::SplitClauses;
 use super::label::label_number;
 use super::note::ReadingNote;
 use super::row::{TypedRow, counts_up};
 use super::text::quote;
 use super::words;
-use crate::Logs;
 
 /// A name in a clause, with a single value.
 pub(super) struct LoneValue {

@@ -1,6 +1,6 @@
 //! Combines names, entries, brackets, separators and further lines.
 
-use flotilla_logs::{Logs, LogsProblem, Reading};
+use flotilla_typed_logs::{LogsProblem, Reading, TypedLogs};
 use itertools::join;
 use test_support::Random;
 
@@ -120,7 +120,7 @@ fn random_text(random: &mut Random) -> (String, Cluster) {
     (text + &after.replace("$N", down), cluster)
 }
 
-fn cluster_of(logs: &Logs) -> Cluster {
+fn cluster_of(logs: &TypedLogs) -> Cluster {
     let server = |&id| {
         let terms = logs.log(id).iter().map(|term| term.0);
         (terms.collect(), logs.down().contains(id))
@@ -134,8 +134,9 @@ fn each_combination_is_read_rightly_or_asked_about() {
     let mut wrong = Vec::new();
     for seed in 0..SEEDS {
         let (text, cluster) = random_text(&mut Random(seed));
-        let is_right = |text: &str| Logs::read(text).is_ok_and(|logs| cluster_of(&logs) == cluster);
-        match Logs::read(&text) {
+        let is_right =
+            |text: &str| TypedLogs::read(text).is_ok_and(|logs| cluster_of(&logs) == cluster);
+        match TypedLogs::read(&text) {
             Ok(logs) if cluster_of(&logs) == cluster => {}
             Err(question) if question.choices.iter().any(|choice| is_right(&choice.text)) => {
                 asked += 1;

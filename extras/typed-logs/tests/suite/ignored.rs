@@ -1,7 +1,7 @@
 //! Text beside the terms: it gives no entry, and no verdict that it contradicts.
 
-use flotilla_logs::{Logs, Reading};
 use flotilla_text::i18n::Lang;
+use flotilla_typed_logs::{Reading, TypedLogs};
 
 /// Takes the last choice of each question. Returns the questions, and then the logs or the refusal.
 fn dialogue(text: &str) -> Vec<String> {
@@ -40,7 +40,7 @@ fn value_of_a_key_is_no_term() {
         "S1 stock: 1 price: 2\nS2 stock: 1 price: 2",
         "S1: 1 1, vote: 2\nS2 vote: 2",
     ] {
-        assert!(Logs::read(text).is_err(), "{text}");
+        assert!(TypedLogs::read(text).is_err(), "{text}");
     }
 }
 

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use flotilla_logs::Logs;
 use flotilla_text::i18n::catalogue;
 
 use super::row::TypedRow;
 use super::table::TypedTable;
 use super::text::{as_typed, quote};
 use super::{commands, prefix, words};
-use crate::Logs;
 
 catalogue! {
     pub enum ReadingNote {
@@ -41,7 +41,7 @@ impl ReadingNote {
 pub(super) fn all(table: &TypedTable, logs: &Logs, lines: &[String]) -> Vec<ReadingNote> {
     let mut notes = on_table(table, lines);
     let agreed = commands::agreed(table);
-    for (row, &id) in table.rows.iter().zip(&logs.order) {
+    for (row, &id) in table.rows.iter().zip(logs.order()) {
         let ignored = ignored_in(row, lines, &agreed);
         if !ignored.is_empty() {
             notes.push(ReadingNote::Ignored(logs.name(id), ignored.join(", ")));

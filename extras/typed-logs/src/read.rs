@@ -1,11 +1,7 @@
-//! Reads logs as exams print them and students paste them.
+//! Turns a text into logs, step by step. [`read_table`] lists the steps.
 //!
 //! Each part of a text becomes a name, an entry or a [`ReadingNote`]. Text with two readings gets a question,
 //! and so does ignored text that can change the answers.
-//! [`read_table`] lists the steps.
-//!
-//! The reader learns no new form. Links contain the typed text, and each form changes how some other text is read. A text
-//! that the reader cannot read gets a question, or a refusal with an example that works: see `unknown_forms`.
 
 mod clauses;
 mod columns;
@@ -44,23 +40,21 @@ mod unknown_forms;
 mod weight;
 mod words;
 
-use std::fmt;
-
+use flotilla_logs::{GivenLog, Logs, MAX_SERVERS, Possibility};
 use flotilla_raft::{NodeId, Term};
 
 use self::clauses::SplitClauses;
 pub use self::edit::Correction;
 use self::lone_values::RivalServers;
 pub use self::note::ReadingNote;
-pub use self::premise::ReadingPremise;
+pub use self::premise::{ReadingPremise, say_possibility};
 pub use self::problem::{ChoiceLabel, LogsProblem, OfferedReading, ReadingChoice, ReadingError};
 use self::row::TypedRow;
 use self::style::RowStyle;
 use self::table::TypedTable;
 use self::text::{PlainLine, plain_lines, quote, typed_lines};
-use super::{Logs, Possibility};
+use crate::TypedLogs;
 
-pub const MAX_SERVERS: usize = 9;
 /// The limit for one log, without a common beginning.
 pub const MAX_ENTRIES: usize = 30;
 /// In a run that proves an answer, each term takes a step.
@@ -75,7 +69,7 @@ const MAX_LINES: usize = 200;
 /// The logs in a text, and what became of the rest of it.
 #[derive(Clone, Debug)]
 pub struct Reading {
-    pub logs: Logs,
+    pub logs: TypedLogs,
     pub notes: Vec<ReadingNote>,
     /// `None` if the logs say all that the text says, apart from roles.
     pub premise: Option<ReadingPremise>,
@@ -130,7 +124,7 @@ impl Reading {
             text,
         };
         if let Some(plain) = plain
-            && rivals.clauses_are_remarks(reading.as_ref().ok().map(|reading| &reading.logs))
+            && rivals.clauses_are_remarks(reading.as_ref().ok().map(|reading| &*reading.logs))
         {
             return Ok(plain);
         }
@@ -186,7 +180,7 @@ fn read_lines(lines: Vec<PlainLine>, text: &str) -> Result<Reading, ReadingError
     let notes = note::all(&table, &logs, &typed);
     let premise = ReadingPremise::of(&table, &logs, &typed);
     Ok(Reading {
-        logs,
+        logs: TypedLogs(logs),
         notes,
         premise,
         weighty: weight::weighty_pieces(&table, &typed),
@@ -289,36 +283,36 @@ fn check_indices(table: &TypedTable) -> Result<(), ReadingError> {
 }
 
 fn logs_of(table: &TypedTable) -> Logs {
-    let mut logs = Logs::new(vec![Vec::new(); table.rows.len()]);
-    logs.beginning = table.first_index as usize - 1;
-    logs.order = table.places().into_iter().map(NodeId::from_index).collect();
+    let beginning = table.first_index as usize - 1;
+    let ids = table.places().into_iter().map(NodeId::from_index);
+    let servers = table.rows.iter().zip(ids);
+    let servers = servers.map(|(row, id)| given_log(row, id, beginning));
+    Logs::of_question(beginning, servers.collect())
+}
 
-    for (row, &id) in table.rows.iter().zip(&logs.order) {
-        let log = &mut logs.all[id.index()];
-        log.resize(logs.beginning, Term(1));
-        log.extend(row.terms().into_iter().map(Term));
-        if let Some((term, index)) = row.last {
-            log.resize(index as usize, Term(term));
-        }
-
-        if row.last.is_some_and(|(_, index)| index > 1) || (row.is_down && !row.has_log()) {
-            logs.partial.insert(id);
-        }
-        if row.is_down {
-            logs.down.insert(id);
-        }
-
-        let is_id = row.server_number() == Some(id.index() as u64 + 1);
-        logs.labels[id.index()] = if is_id { None } else { row.label.clone() };
+/// `beginning` is the number of entries before the first index of the table.
+fn given_log(row: &TypedRow, id: NodeId, beginning: usize) -> GivenLog {
+    let mut terms = Vec::from_iter(row.terms().into_iter().map(Term));
+    if let Some((term, index)) = row.last {
+        terms.resize((index as usize).saturating_sub(beginning), Term(term));
     }
-    logs
+
+    let is_named_by_id = row.server_number() == Some(id.index() as u64 + 1);
+    let has_only_last_entry = row.last.is_some_and(|(_, index)| index > 1);
+    GivenLog {
+        id,
+        label: row.label.clone().filter(|_| !is_named_by_id),
+        terms,
+        is_down: row.is_down,
+        is_partial: has_only_last_entry || (row.is_down && !row.has_log()),
+    }
 }
 
 fn row_of(logs: &Logs, id: NodeId) -> TypedRow {
     let log = logs.given(id);
     let mut row = TypedRow::named(logs.label(id).map_or_else(|| id.to_string(), str::to_owned));
-    row.is_down = logs.down.contains(id);
-    if logs.partial.contains(id) {
+    row.is_down = logs.down().contains(id);
+    if logs.partial().contains(id) {
         row.last = log.last().map(|term| (term.0, log.len() as u64));
     } else {
         row.says_empty = log.is_empty();
@@ -330,32 +324,22 @@ fn row_of(logs: &Logs, id: NodeId) -> TypedRow {
 fn table_of(logs: &Logs) -> TypedTable {
     TypedTable {
         first_index: logs.first_index().0,
-        ..TypedTable::new(logs.order.iter().map(|&id| row_of(logs, id)).collect())
+        ..TypedTable::new(logs.order().iter().map(|&id| row_of(logs, id)).collect())
     }
 }
 
-impl Logs {
-    /// Like [`Reading::of`], without the notes. Show those to the person who typed the text.
-    ///
-    /// # Errors
-    /// If the text has no reading, has several, or exceeds a limit.
-    pub fn read(text: &str) -> Result<Self, ReadingError> {
-        Reading::of(text).map(|reading| reading.logs)
+/// Writes the text that the reader reads as these logs, without a question.
+pub fn write(logs: &Logs) -> String {
+    let mut table = table_of(logs);
+    let plain = table.to_string();
+    let reading = Reading::in_any_form(&plain);
+    if reading.is_ok_and(|reading| *reading.logs == *logs && reading.weighty.is_empty()) {
+        return plain;
     }
-}
 
-/// Writes the text that [`Logs::read`] reads as these logs, without a question.
-impl fmt::Display for Logs {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut table = table_of(self);
-        // Brackets say that a line is a log, and that a number is one term.
-        if !Reading::in_any_form(&table.to_string())
-            .is_ok_and(|it| it.logs == *self && it.weighty.is_empty())
-        {
-            table.change_rows(&|row| row.has_brackets = true);
-        }
-        table.fmt(f)
-    }
+    // Brackets say that a line is a log, and that a number is one term.
+    table.change_rows(&|row| row.has_brackets = true);
+    table.to_string()
 }
 
 /// Reads the terms of one log. A blank text is the empty log.

@@ -1,5 +1,6 @@
 //! Says what the answers rest on. The reader cannot tell whether the rest of a text matters, but its author can.
 
+use flotilla_logs::{Logs, Possibility};
 use flotilla_text::i18n::{Lang, catalogue, paragraph};
 
 use super::note::{self, ReadingNote};
@@ -8,7 +9,6 @@ use super::row::TypedRow;
 use super::table::TypedTable;
 use super::text::quoted_list;
 use super::{commands, words};
-use crate::Logs;
 
 catalogue! {
     PremiseTexts {
@@ -45,7 +45,7 @@ impl ReadingPremise {
         }
 
         let mut indented = Vec::new();
-        for (row, &id) in table.rows.iter().zip(&logs.order) {
+        for (row, &id) in table.rows.iter().zip(logs.order()) {
             if let Some(index) = later_index_above(row, table, lines) {
                 indented.push((logs.name(id), index));
             }
@@ -61,7 +61,7 @@ impl ReadingPremise {
     }
 
     /// Limits the verdict that the logs can occur. Its history may contradict a remark such as "former leader".
-    pub fn say_unchecked_roles(&self, lang: Lang) -> Option<String> {
+    fn say_unchecked_roles(&self, lang: Lang) -> Option<String> {
         let mut remarks = self.left_out.clone();
         remarks.retain(|piece| words::has_role(piece));
         (!remarks.is_empty())
@@ -82,6 +82,19 @@ impl ReadingPremise {
         }
         paragraph(sentences, lang)
     }
+}
+
+/// The verdict on whether the logs can occur, with the remarks that it may contradict.
+pub fn say_possibility(
+    possibility: &Possibility,
+    premise: Option<&ReadingPremise>,
+    lang: Lang,
+) -> String {
+    let mut sentences = vec![possibility.say(lang)];
+    if possibility.verdict() == Some(true) {
+        sentences.extend(premise.and_then(|premise| premise.say_unchecked_roles(lang)));
+    }
+    paragraph(sentences, lang)
 }
 
 /// `true` for `PUT k 7 2`, where neither the word nor a sign shows that the label is a name.

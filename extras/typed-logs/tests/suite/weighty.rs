@@ -1,7 +1,7 @@
 //! Ignored text that can change the answers gets a question, and a question loses nothing.
 
-use flotilla_logs::{Logs, LogsProblem, Reading};
 use flotilla_text::i18n::Lang::English;
+use flotilla_typed_logs::{LogsProblem, Reading, TypedLogs};
 
 const LOGS: &str = "S1: 1 1 2\nS2: 1 1\nS3: 1";
 
@@ -88,7 +88,7 @@ fn captions_and_known_fields_need_no_question() {
         "Current term: 3",
     ] {
         let text = format!("{line}\n{LOGS}");
-        assert_eq!(Logs::read(&text).expect(&text).to_string(), LOGS);
+        assert_eq!(TypedLogs::read(&text).expect(&text).to_string(), LOGS);
     }
 }
 
@@ -102,7 +102,7 @@ fn each_server_with_an_unclear_crash_is_asked_about() {
     );
 
     let text = "S1 [1], crashed S2 [1], crashed S3 [1]";
-    let logs = Logs::read(&choose(text, "Yes, mark as down")).expect(text);
+    let logs = TypedLogs::read(&choose(text, "Yes, mark as down")).expect(text);
     assert_eq!(logs.to_string(), "S1: 1\nS2 (down): 1\nS3 (down): 1");
 }
 
@@ -132,7 +132,7 @@ fn no_reading_drops_terms_or_doubles_a_server() {
 fn assignment_among_other_logs_gets_a_question() {
     let text = "A: 1 1 2\nB: 1 1\nn = 3";
     assert_eq!(choose(text, "Leave out this line"), "A: 1 1 2\nB: 1 1");
-    let with_server = Logs::read(&choose(text, "It is a log")).expect(text);
+    let with_server = TypedLogs::read(&choose(text, "It is a log")).expect(text);
     assert_eq!(with_server.all().len(), 3);
 }
 
@@ -147,5 +147,5 @@ fn each_assignment_gets_its_own_question() {
 #[test]
 fn q1_is_a_server_among_names_without_a_series() {
     let text = "N1: 1 1 2\nQ1: 1\nT1: 1 1";
-    assert_eq!(Logs::read(text).expect(text).all().len(), 3);
+    assert_eq!(TypedLogs::read(text).expect(text).all().len(), 3);
 }

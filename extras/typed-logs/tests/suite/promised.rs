@@ -1,13 +1,13 @@
 //! Forms that get their answers at once, or after one press if they have a remark that may matter. People have saved such texts
 //! in links, so add rows, and change none.
 
-use flotilla_logs::{Logs, ReadingError};
+use flotilla_typed_logs::{ReadingError, TypedLogs};
 
 use crate::confirmed;
 
 #[track_caller]
 fn assert_read(texts: impl IntoIterator<Item = impl AsRef<str>>, logs: &str) {
-    assert_gives(Logs::read, texts, logs);
+    assert_gives(TypedLogs::read, texts, logs);
 }
 
 #[track_caller]
@@ -18,7 +18,7 @@ fn assert_confirmed(texts: impl IntoIterator<Item = impl AsRef<str>>, logs: &str
 /// In the texts and in `logs`, ` / ` stands for a line break.
 #[track_caller]
 fn assert_gives(
-    read: fn(&str) -> Result<Logs, ReadingError>,
+    read: fn(&str) -> Result<TypedLogs, ReadingError>,
     texts: impl IntoIterator<Item = impl AsRef<str>>,
     logs: &str,
 ) {
@@ -119,7 +119,7 @@ fn commands_before_brackets_are_no_servers() {
         ["S1 X[term=1] Y[term=2] / S2 X[term=1] / S3 X[term=1]"],
         "S1: 1 2 / S2: 1 / S3: 1",
     );
-    assert!(Logs::read("add[1] mov[1] jmp[2]").is_err());
+    assert!(TypedLogs::read("add[1] mov[1] jmp[2]").is_err());
 }
 
 #[test]
@@ -247,7 +247,7 @@ fn name_with_a_dash_is_no_range() {
     ] {
         assert_read([text], text);
     }
-    assert!(Logs::read("S1-3: 1 1\nS4-5: 1").is_err());
+    assert!(TypedLogs::read("S1-3: 1 1\nS4-5: 1").is_err());
 }
 
 #[test]
@@ -317,7 +317,7 @@ fn each_language_marks_a_server_as_down() {
         assert_read(texts, "S1 (down): 1 2 / S2: 1");
     }
     assert_read(["S1 (não está fora do ar): 1 2 / S2: 1"], "S1: 1 2 / S2: 1");
-    let question = Logs::read("S1: 1 2\nS2: 1\nOntem S1 esteve fora do ar.").unwrap_err();
+    let question = TypedLogs::read("S1: 1 2\nS2: 1\nOntem S1 esteve fora do ar.").unwrap_err();
     assert_eq!(question.choices[1].text, "S1: 1 2\nS2: 1");
 }
 
@@ -326,7 +326,7 @@ fn list_of_servers_is_read_alike_wherever_it_stands() {
     let mut wrong = Vec::new();
     for rows in [2, 3, 5] {
         let logs = String::from_iter((1..=rows).map(|number| format!("S{number}: 1\n")));
-        let expected = Logs::read(&format!("{logs}S3, S4 and S5 are down")).unwrap();
+        let expected = TypedLogs::read(&format!("{logs}S3, S4 and S5 are down")).unwrap();
         for list in [
             "S3, S4, S5",
             "S3-S5",
@@ -336,7 +336,7 @@ fn list_of_servers_is_read_alike_wherever_it_stands() {
         ] {
             for form in ["# are down", "#: down", "# (down)", "# down", "Down: #"] {
                 let text = logs.clone() + &form.replace('#', list);
-                let read = Logs::read(&text).map(|logs| logs.to_string()).ok();
+                let read = TypedLogs::read(&text).map(|logs| logs.to_string()).ok();
                 if read != Some(expected.to_string()) {
                     wrong.push(format!("{text} gives {read:?}"));
                 }
@@ -344,7 +344,7 @@ fn list_of_servers_is_read_alike_wherever_it_stands() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
-    assert!(Logs::read("A: 1\nB: 1\nC: 1\nA-C are down").is_err());
+    assert!(TypedLogs::read("A: 1\nB: 1\nC: 1\nA-C are down").is_err());
 }
 
 #[test]

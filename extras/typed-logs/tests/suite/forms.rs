@@ -1,7 +1,7 @@
 //! Prints random logs in random mixtures of the forms that people paste.
 
-use flotilla_logs::{Logs, Reading};
 use flotilla_raft::Term;
+use flotilla_typed_logs::{Reading, TypedLogs};
 use itertools::join;
 use test_support::Random;
 
@@ -167,7 +167,7 @@ fn print(logs: &[Vec<u64>], random: &mut Random) -> String {
 }
 
 /// The number of questions after which the text is read as `logs`, if the right answers are among the choices.
-fn questions(text: &str, logs: &Logs, depth: usize) -> Option<usize> {
+fn questions(text: &str, logs: &TypedLogs, depth: usize) -> Option<usize> {
     match Reading::of(text) {
         Ok(reading) => (reading.logs.all() == logs.all()).then_some(depth),
         Err(_) if depth == 4 => None,
@@ -187,7 +187,7 @@ fn random_forms_give_their_logs_or_a_question() {
         let mut random = Random(seed);
         let terms = random_logs(&mut random);
         let text = print(&terms, &mut random);
-        let logs = Logs::new(
+        let logs = TypedLogs::new(
             terms
                 .iter()
                 .map(|log| log.iter().copied().map(Term).collect())
@@ -199,7 +199,7 @@ fn random_forms_give_their_logs_or_a_question() {
             Some(count) => asked += u64::from(count > usize::from(says_more)),
             None => wrong.push(format!(
                 "seed {seed}:\n{text}\n{:?}",
-                Logs::read(&text).map(|it| it.to_string())
+                TypedLogs::read(&text).map(|it| it.to_string())
             )),
         }
     }

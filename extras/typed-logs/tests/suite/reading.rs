@@ -1,15 +1,16 @@
-//! The reader of typed logs.
+//! The basic forms, the errors and the corrections.
 
-use flotilla_exam::{
-    Answers, Correction, Logs, LogsProblem, Possibility, Reading, examples, read_log,
-};
+use flotilla_exam::{Answers, Possibility, examples};
 use flotilla_raft::{LogIndex, Term};
 use flotilla_text::i18n::Lang;
+use flotilla_typed_logs::{Correction, LogsProblem, Reading, TypedLogs, read_log};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use test_support::{s, set};
 
-use super::read;
+fn read(text: &str) -> TypedLogs {
+    TypedLogs::read(text).unwrap_or_else(|error| panic!("{text:?}: {error:?}"))
+}
 
 fn one_line(text: &str) -> String {
     text.replace('\n', " / ")
@@ -258,7 +259,7 @@ fn asks_about_two_readings() {
 
 /// The logs for each answer to the reader's question.
 fn readings(text: &str) -> Vec<String> {
-    let choices = Logs::read(text).expect_err(text).choices.into_iter();
+    let choices = TypedLogs::read(text).expect_err(text).choices.into_iter();
     Vec::from_iter(choices.map(|choice| one_line(&read(&choice.text).to_string())))
 }
 
@@ -408,7 +409,7 @@ fn refuses_what_it_cannot_read() {
         ("... 3 3", LogsProblem::MissingHeading, Some(1)),
         ("S1: 1\nS1: 2", LogsProblem::NameTwice("S1".into()), Some(2)),
     ] {
-        let error = Logs::read(text).expect_err(text);
+        let error = TypedLogs::read(text).expect_err(text);
         assert_eq!((*error.problem, error.line), (problem, line), "{text:?}");
     }
     read(&format!("{}\n", "1 ".repeat(30)).repeat(9));
@@ -483,7 +484,7 @@ fn corrections_give_new_texts() {
 }
 
 /// The page offers a menu for the table and for each row if one of its corrections fits.
-fn no_menu_is_empty(logs: &Logs) -> bool {
+fn no_menu_is_empty(logs: &TypedLogs) -> bool {
     let longest = logs.all().iter().map(Vec::len).max().unwrap_or_default();
     let columns = (logs.first_index().0..=longest as u64).map(LogIndex);
     let mut menus = vec![Vec::from_iter(
@@ -527,15 +528,15 @@ proptest! {
 
     #[test]
     fn any_text_reads_back(text in "(S[0-3]|index|down|term|log|[aé空=?]|[0-3]|1 | 2|12|[ \n]|[\n\t:;/,.|()<\\[\\]-]){0,14}") {
-        match Logs::read(&text) {
+        match TypedLogs::read(&text) {
             Ok(logs) => {
                 Answers::of(&logs);
                 prop_assert!(no_menu_is_empty(&logs));
-                prop_assert_eq!(Logs::read(&logs.to_string()), Ok(logs));
+                prop_assert_eq!(TypedLogs::read(&logs.to_string()), Ok(logs));
             }
             Err(error) => {
                 for choice in error.choices {
-                    let again = Logs::read(&choice.text).err();
+                    let again = TypedLogs::read(&choice.text).err();
                     prop_assert!(again.is_none_or(|again| again.choices.iter().all(|it| it.text != choice.text)));
                 }
             }

@@ -6,15 +6,16 @@ mod ignored;
 mod premise;
 mod printed;
 mod promised;
+mod reading;
 mod unknown_forms;
 mod weighty;
 
-use flotilla_logs::{Logs, LogsProblem, ReadingError};
+use flotilla_typed_logs::{LogsProblem, ReadingError, TypedLogs};
 
 /// Reads the text, and confirms its logs if the reader asks about the text that it ignores.
-fn confirmed(text: &str) -> Result<Logs, ReadingError> {
-    Logs::read(text).or_else(|error| match *error.problem {
-        LogsProblem::Ignored(_) => Logs::read(&error.choices[0].text),
+fn confirmed(text: &str) -> Result<TypedLogs, ReadingError> {
+    TypedLogs::read(text).or_else(|error| match *error.problem {
+        LogsProblem::Ignored(_) => TypedLogs::read(&error.choices[0].text),
         _ => Err(error),
     })
 }
