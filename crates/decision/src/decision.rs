@@ -47,7 +47,7 @@ impl Decision {
     /// The decision in the run's last event, before which the world was `earlier`. A recorded run has none.
     pub fn of(earlier: &World, run: &Run) -> Option<Self> {
         let world = run.world();
-        if world.coverage().is_some() {
+        if world.is_trace() {
             return None;
         }
 

@@ -118,7 +118,7 @@ impl Deed {
         // A recording may show the parts of one deed in several events.
         if let Some(prior) = prior
             && server.is_up()
-            && world.coverage().is_none()
+            && !world.is_trace()
         {
             let verbs = unreported(&deeds, prior, server, world);
             deeds.extend(verbs.map(|verb| deed(Some(verb), None)));
@@ -184,7 +184,7 @@ fn of_happening(happening: &Happening, world: &World) -> Option<(NodeId, DeedVer
         Happening::Resumed(id) => (id, DeedVerb::Resumes),
         Happening::Wiped(id) => (id, DeedVerb::LosesDisk),
         // A recording has the reply, but not its reason.
-        Happening::Sent(head) if world.coverage().is_some() => match head.says {
+        Happening::Sent(head) if world.is_trace() => match head.says {
             MessageSummary::RequestVoteReply { granted: false } => (head.from, DeedVerb::Refuses),
             MessageSummary::AppendEntriesReply(result) if is_rejection(result) => {
                 (head.from, DeedVerb::Rejects)

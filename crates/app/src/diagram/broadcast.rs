@@ -43,7 +43,7 @@ impl Broadcast {
     pub(super) fn new(key: AxisKey, head: &MessageHead, world: &World, lang: Lang) -> Self {
         let texts = BroadcastTexts::new(lang);
         // A recording may lack the entries of a request.
-        let is_simulated = world.coverage().is_none();
+        let is_simulated = !world.is_trace();
         let detail = match head.says {
             MessageSummary::PreVote { campaign_term, .. } => texts.term(campaign_term),
             MessageSummary::InstallSnapshot { last_index, .. } if is_simulated => {
@@ -72,7 +72,7 @@ impl Broadcast {
 
         let kind = head.kind();
         let name = match kind {
-            _ if world.coverage().is_some() => kind.name().to_owned(),
+            _ if world.is_trace() => kind.name().to_owned(),
             _ if is_heartbeat(head) && self.entries.is_none() => {
                 BroadcastTexts::new(lang).heartbeat().to_owned()
             }
@@ -92,7 +92,7 @@ impl Broadcast {
         else {
             return;
         };
-        if world.coverage().is_some() {
+        if world.is_trace() {
             return;
         }
 

@@ -74,7 +74,7 @@ fn committed_range(world: &World) -> Option<String> {
         .iter()
         .find_map(|happening| match *happening {
             Happening::Rule(_, Rule::LeaderCommit { old, new })
-                if old.next() < new && world.coverage().is_none() =>
+                if old.next() < new && !world.is_trace() =>
             {
                 Some(format!("{}–{new}", old.next()))
             }

@@ -308,7 +308,7 @@ impl SequenceNotes {
             .head
             .is_some_and(|first| (first.kind(), first.term) == (head.kind(), head.term));
         let is_same = began.is_news && began.head.is_some_and(|first| first.says == head.says);
-        let continues = (is_same || world.coverage().is_some())
+        let continues = (is_same || world.is_trace())
             && sent.at <= began.sent.at + BROADCAST
             && !receivers.contains(head.to);
         // Two names would have no room above one event.
@@ -453,6 +453,6 @@ fn tells_sender(deeds: &[Deed]) -> bool {
 /// `true` if heartbeats have another cause than their timer, such as a read. The core reports no rule for that.
 fn is_prompted(world: &World) -> bool {
     let mut happenings = world.happenings().iter();
-    world.coverage().is_none()
+    !world.is_trace()
         && !happenings.any(|happening| matches!(happening, Happening::HeartbeatTimeout(_)))
 }

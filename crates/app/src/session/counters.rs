@@ -94,7 +94,7 @@ pub(crate) fn of_commit(world: &World) -> ToldCounter {
     let mut happenings = world.happenings().iter();
     happenings.find_map(|happening| match *happening {
         // A recorded run has no match indices.
-        Happening::Rule(leader, Rule::LeaderCommit { new, .. }) if world.coverage().is_none() => {
+        Happening::Rule(leader, Rule::LeaderCommit { new, .. }) if !world.is_trace() => {
             Some((leader, of_entry(world.server(leader)?, new)?))
         }
         _ => None,
@@ -104,7 +104,7 @@ pub(crate) fn of_commit(world: &World) -> ToldCounter {
 /// The votes of the leader that has won at this time.
 pub(crate) fn of_win(run: &Run, at: Time) -> ToldCounter {
     let world = run.world();
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return None;
     }
 

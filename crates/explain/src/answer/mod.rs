@@ -247,7 +247,7 @@ fn trace_state(
 ) -> Option<Principle> {
     let world = why.world;
     // A real cluster may have other reasons than ours.
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return None;
     }
 

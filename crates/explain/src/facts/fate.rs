@@ -47,7 +47,7 @@ impl WriteFate {
 pub(crate) fn has_fates(run: Observers<'_>) -> bool {
     let world = run.world;
     !world.under_load()
-        && world.coverage().is_none()
+        && !world.is_trace()
         && run.is_correct_and_safe()
         && !world.servers().iter().any(Server::was_wiped)
 }

@@ -239,7 +239,7 @@ pub fn is_stranded(world: &World, server: &Server) -> bool {
 /// The servers that can reply to a leader, including itself.
 fn answering(world: &World, server: &Server) -> NodeSet {
     let reached = in_reach(world, server.id());
-    if world.coverage().is_none() {
+    if !world.is_trace() {
         return reached;
     }
 

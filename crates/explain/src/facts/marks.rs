@@ -46,7 +46,7 @@ pub fn differing(world: &World, witness: &Witness, server: &Server) -> Range<u64
 /// The last entries of a server that have the right terms, but other contents. It looks for them near the end of the log,
 /// and near the last committed entry.
 fn lookalikes(world: &World, witness: &Witness, server: &Server) -> Range<u64> {
-    let leader = current_leader(world).filter(|_| world.coverage().is_none());
+    let leader = current_leader(world).filter(|_| !world.is_trace());
     let is_lookalike = |&index: &u64| {
         let index = LogIndex(index);
         if index <= witness.committed_index() || committed_term(world, witness, index).is_some() {

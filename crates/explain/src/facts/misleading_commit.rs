@@ -33,7 +33,7 @@ impl<'a> MisleadingCommit<'a> {
     pub fn of(world: &'a World, witness: &Witness, monitor: &Monitor) -> Option<Self> {
         // A recorded run does not show every write to a disk. Without Log Matching, an index and a term name no single entry.
         let mut violations = monitor.violations().iter();
-        if world.coverage().is_some()
+        if world.is_trace()
             || violations.any(|violation| violation.property == Property::LogMatching)
         {
             return None;

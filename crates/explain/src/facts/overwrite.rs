@@ -16,7 +16,7 @@ pub fn first_overwritten(
     monitor: &Monitor,
 ) -> Option<LogIndex> {
     let is_certain =
-        world.config().raft.policy.is_correct() && monitor.is_safe() && world.coverage().is_none();
+        world.config().raft.policy.is_correct() && monitor.is_safe() && !world.is_trace();
     let log = server.log();
     let is_beaten = |index| {
         let index = LogIndex(index);

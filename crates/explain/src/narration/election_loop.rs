@@ -68,7 +68,7 @@ impl ElectionLoopWatch {
         // A lesson may ask for the cause, random faults and intermittent links change it, and a recorded run does not show it.
         if run.is_lesson
             || world.has_changing_faults()
-            || world.coverage().is_some()
+            || world.is_trace()
             || !is_heard(server, world)
         {
             return None;

@@ -397,7 +397,7 @@ fn has_just_committed(leader: NodeId, index: LogIndex, world: &World, witness: &
 /// Names all that a crash has just taken from a server's memory. Under load, that is no news.
 pub(super) fn unwritten(node: NodeId, world: &World) -> Option<Line> {
     let lost = world.server(node)?.lost_in_crash;
-    let is_news = lost != Unwritten::default() && !world.under_load() && world.coverage().is_none();
+    let is_news = lost != Unwritten::default() && !world.under_load() && !world.is_trace();
     is_news.then_some(Line::CrashedUnwritten(node, InWords(lost)))
 }
 

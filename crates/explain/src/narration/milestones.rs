@@ -34,7 +34,7 @@ impl MilestoneWatch {
     pub(super) fn of_event(&mut self, run: Observers<'_>) -> Vec<Sentence> {
         let world = run.world;
         let mut told = Vec::new();
-        if world.coverage().is_some() {
+        if world.is_trace() {
             return told;
         }
 

@@ -163,7 +163,7 @@ impl Default for Narration {
 impl Narration {
     pub(crate) fn at_start(world: &World) -> Self {
         Self {
-            question: world.coverage().is_none().then_some(WhyQuestion::NoLeader),
+            question: (!world.is_trace()).then_some(WhyQuestion::NoLeader),
             ..Self::default()
         }
     }
@@ -340,7 +340,7 @@ impl Narration {
     /// Tells what the checks at the end of a scenario have found.
     pub(crate) fn observe_end(&mut self, run: Observers<'_>) {
         if let Some(damage) = self.damage.new_violation(run)
-            && run.world.coverage().is_none()
+            && !run.world.is_trace()
         {
             let broken = BrokenAssumption::all(run, false);
             let told = Utterance::now(Sentence::Violation(broken, damage), Term::ZERO, run);
@@ -432,7 +432,7 @@ impl Narration {
         }
         if repeats_action {
             self.story.ask_about_action(told);
-        } else if world.coverage().is_none() {
+        } else if !world.is_trace() {
             self.story.add(told);
         }
     }
@@ -442,7 +442,7 @@ impl Narration {
     fn outweighs(&self, later: &Utterance, world: &World) -> bool {
         later.at == self.at
             && later.event != self.acted
-            && world.coverage().is_none()
+            && !world.is_trace()
             && self.sentence.properties().weight > later.sentence.properties().weight
     }
 

@@ -84,7 +84,7 @@ impl WhyQuestion {
     pub(crate) fn about(sentence: &Sentence, run: Observers<'_>) -> Option<Self> {
         let world = run.world;
         match sentence {
-            _ if world.coverage().is_some() => None,
+            _ if world.is_trace() => None,
             Sentence::Line(line) | Sentence::Erasure(_, line) => Self::about_line(line, run),
             Sentence::Rest(rest) => rest.question(world),
             Sentence::Violation(_, damage) => Some(match *damage {

@@ -58,7 +58,7 @@ impl HeadlineSelector {
             .all(|happening| self.is_routine(happening, world))
             || world.requests().next().is_some()
             || self.unnoticed_from.is_some_and(|from| from <= world.now());
-        if !may_have_news && world.coverage().is_none() {
+        if !may_have_news && !world.is_trace() {
             return None;
         }
 
@@ -240,7 +240,7 @@ impl HeadlineSelector {
         let sentence = match *happening {
             _ if is_never_told(happening) => return None,
             Happening::Crashed(node) => self.of_crash(node, world),
-            Happening::Rule(node, ref rule) if world.coverage().is_some() => {
+            Happening::Rule(node, ref rule) if world.is_trace() => {
                 match happenings::of_recorded(node, rule, world) {
                     Some(line) => line.into(),
                     None => servers::of_rule(node, rule, world, witness)?,

@@ -29,7 +29,7 @@ impl BrokenAssumption {
     /// The assumptions that this run breaks. Local reads and clocks can spoil only the results of reads.
     pub(crate) fn all(run: Observers<'_>, concerns_reads: bool) -> Vec<Self> {
         // The settings of a recorded run are not those of its servers.
-        if run.world.coverage().is_some() {
+        if run.world.is_trace() {
             return Vec::new();
         }
 
@@ -80,7 +80,7 @@ pub(super) struct ToldDamage {
 impl ToldDamage {
     /// The sentences about the damage of the last event, the most telling one last. A recorded run has its own findings.
     pub(super) fn next(&mut self, run: Observers<'_>) -> Vec<Sentence> {
-        if run.world.coverage().is_some() {
+        if run.world.is_trace() {
             return Vec::new();
         }
 

@@ -121,7 +121,7 @@ impl Chronicle {
 
     /// `action` is `None` for an event that the simulator has scheduled.
     pub(crate) fn observe(&mut self, world: &World, action: Option<Initiator>) {
-        if world.coverage().is_some() {
+        if world.is_trace() {
             return;
         }
 

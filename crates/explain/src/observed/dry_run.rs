@@ -24,7 +24,7 @@ pub(crate) fn step(
     input: Input<SharedCommand>,
 ) -> Option<Reaction> {
     let server = world.server(id)?;
-    if server.is_paused() || world.coverage().is_some() {
+    if server.is_paused() || world.is_trace() {
         return None;
     }
     let mut node: Node<SharedCommand> = server.node()?.clone();

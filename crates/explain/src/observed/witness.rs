@@ -459,7 +459,7 @@ impl Witness {
         if is_first {
             self.declared.extend(node.log(), index);
             // By Raft's rules, a leader declares only what is committed.
-            if world.coverage().is_none() && world.config().raft.policy.is_correct() {
+            if !world.is_trace() && world.config().raft.policy.is_correct() {
                 self.committed.prefix.extend(node.log(), index);
             }
             let commit = Commit {

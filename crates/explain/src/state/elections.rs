@@ -210,7 +210,7 @@ pub(super) fn node_why(world: &World, witness: &Witness, id: NodeId) -> Option<N
 /// The change in a follower's leader that the follower has not noticed yet.
 fn unnoticed(world: &World, follower: &Node<SharedCommand>) -> Option<UnnoticedChange> {
     // A trace may tell of a follower before it tells of its leader.
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return None;
     }
     let server = world.server(follower.leader()?)?;

@@ -290,7 +290,7 @@ fn with_fact(
                 } else {
                     None
                 },
-                lacks_majority: world.coverage().is_none() && index > witness.committed_index(),
+                lacks_majority: !world.is_trace() && index > witness.committed_index(),
             }
         }
         agreed => agreed,
@@ -409,7 +409,7 @@ fn uncommitted(
             found,
         };
     }
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return Uncommitted::Unseen { leader };
     }
 

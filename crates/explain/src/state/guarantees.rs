@@ -26,7 +26,7 @@ impl Lapse {
     /// The reasons that the world shows. Only the safety checks know of a violation.
     pub(super) fn of(world: &World, witness: &Witness) -> Option<Self> {
         let servers = world.servers();
-        if world.coverage().is_some() {
+        if world.is_trace() {
             return Some(Self::Recorded);
         }
         if !world.config().raft.policy.is_correct() {

@@ -64,7 +64,7 @@ pub(super) fn message_why(world: &World, witness: &Witness, id: u64) -> Option<M
 
 fn fate(world: &World, id: u64, to: NodeId) -> Option<MessageForecast> {
     let flight = world.message(id)?;
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return Some(MessageForecast::Unseen);
     }
     if let Some(at) = flight.lost_at() {

@@ -342,7 +342,7 @@ fn deposing(world: &World, witness: &Witness, server: &Server) -> Option<Unrest>
 
 fn unheard(world: &World, server: &Server) -> Option<Unrest> {
     // A recorded run does not show its network.
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return None;
     }
 

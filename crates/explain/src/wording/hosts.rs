@@ -43,9 +43,7 @@ fn split(world: &World, lang: Lang, tells_all: bool) -> Vec<HostEvent<'_>> {
         let host = Host::of(happening, world);
         let text = match happening {
             // In a recording, only the reply shows a refusal.
-            Happening::Sent(_) if world.coverage().is_none() && !tells_departure(&parts, host) => {
-                None
-            }
+            Happening::Sent(_) if !world.is_trace() && !tells_departure(&parts, host) => None,
             // The legs have these texts.
             Happening::Operation {
                 step: OperationStep::Tried { .. } | OperationStep::Answered(_),

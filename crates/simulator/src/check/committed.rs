@@ -145,7 +145,7 @@ impl CommittedEntries {
 
     fn count(&mut self, world: &World, server: &Server) {
         // A recorded run does not show every write to a disk.
-        if world.coverage().is_some() {
+        if world.is_trace() {
             return;
         }
         self.note_written(world, server);

@@ -377,9 +377,7 @@ impl LogCheck {
 
         if !configuration.is_quorum(counted) {
             // A recorded run may print one entry in two ways.
-            let entry = history
-                .committed_entry(index)
-                .filter(|_| world.coverage().is_none());
+            let entry = history.committed_entry(index).filter(|_| !world.is_trace());
             let keepers = keepers(world, index, term, entry);
             let detail = if keepers.is_empty() {
                 Detail::NobodyKeeps(index, term)

@@ -117,7 +117,7 @@ impl Report {
 
         let mut start_flaw = None;
         let mut linearizable = None;
-        let is_simulated = world.coverage().is_none();
+        let is_simulated = !world.is_trace();
         if is_simulated {
             start_flaw = StartFlaw::of(config);
             linearizable = run.monitor().linearizability().verdict();

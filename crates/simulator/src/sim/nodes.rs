@@ -348,7 +348,7 @@ impl World {
 
     /// `true` if a simulated server has deleted entries in the last event, and has put none in their place.
     pub fn has_only_deleted(&self) -> bool {
-        self.coverage().is_none() && self.happenings().iter().any(|happening| {
+        !self.is_trace() && self.happenings().iter().any(|happening| {
             matches!(*happening, Happening::Wrote { log: Some((first, last, 1..)), .. } if last < first)
         })
     }

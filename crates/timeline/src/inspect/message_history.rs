@@ -67,7 +67,7 @@ impl MessageHistory {
     }
 
     fn is_recorded(&self) -> bool {
-        self.run.world().coverage().is_some()
+        self.run.world().is_trace()
     }
 
     fn follow_message(&mut self, timeline: &Timeline, most: usize) -> bool {

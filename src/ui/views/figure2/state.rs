@@ -191,7 +191,7 @@ impl StateValues<'_> {
         let Some(leader) = self.server.node().filter(|node| node.is_leader()) else {
             return html! { <span class="sub">{ self.texts.leads_not() }</span> };
         };
-        if self.world.coverage().is_some() {
+        if self.world.is_trace() {
             return html! { <span class="sub">{ self.texts.unrecorded() }</span> };
         }
 

@@ -43,7 +43,7 @@ impl DecisionCache {
         last: u64,
     ) -> Rc<[Rc<Decision>]> {
         let world = timeline.run().world();
-        if world.coverage().is_some() || event > world.events() {
+        if world.is_trace() || event > world.events() {
             return Rc::default();
         }
 

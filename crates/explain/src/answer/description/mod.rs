@@ -67,7 +67,7 @@ impl<'a> Description<'a> {
 
     /// `None` for a recorded run, which shows neither its network nor its disks.
     fn simulated(&self) -> Option<&'a World> {
-        Some(self.run.world).filter(|world| world.coverage().is_none())
+        Some(self.run.world).filter(|world| !world.is_trace())
     }
 
     /// `true` if the `awaited` voters without any fault can complete this count. The faults of the others then explain nothing.

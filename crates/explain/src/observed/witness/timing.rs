@@ -125,7 +125,7 @@ impl ElectionTiming {
             return;
         };
         // With a disk that hangs, no timeout is long enough.
-        if world.coverage().is_some() || server.disk_hangs() {
+        if world.is_trace() || server.disk_hangs() {
             return;
         }
 

@@ -90,7 +90,7 @@ pub(crate) fn leader_why(world: &World, witness: &Witness, since: Term) -> Leade
     {
         return LeaderWhy::Leads(Box::new(leads(world, witness, server, node)));
     }
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return LeaderWhy::Unseen;
     }
 

@@ -9,7 +9,7 @@ use crate::sim::{Server, World};
 /// Compares an entry of a server with the other logs. Returns `None` if no log has the other version any more, and for
 /// a trace, whose verdict quotes both versions with their lines.
 pub(super) fn mismatch(world: &World, server: &Server, index: LogIndex) -> Option<Detail> {
-    if world.coverage().is_some() {
+    if world.is_trace() {
         return None;
     }
     let mut others = world.servers().iter();

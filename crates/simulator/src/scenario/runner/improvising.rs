@@ -88,7 +88,7 @@ impl<O: Observer> Runner<O> {
 
     /// Finishes the step before, and checks that this one is possible.
     fn prepare(&mut self, verb: &Verb, seen: &mut dyn FnMut(&Self)) -> Result<(), Obstacle> {
-        if self.world.coverage().is_some() {
+        if self.world.is_trace() {
             return Err(Obstacle::Recorded);
         }
         // A file must be able to hold every act.

@@ -78,7 +78,12 @@ impl World {
         world
     }
 
-    /// Returns `None` if the world is simulated.
+    /// `true` if the world replays the log of a real cluster, and simulates nothing.
+    pub const fn is_trace(&self) -> bool {
+        self.replay.is_some()
+    }
+
+    /// The facts that the trace records. Returns `None` if the world is simulated.
     pub fn coverage(&self) -> Option<Coverage> {
         self.replay.as_ref().map(|replay| replay.recording.sight)
     }

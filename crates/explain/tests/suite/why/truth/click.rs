@@ -85,7 +85,7 @@ pub fn subjects(world: &World) -> Vec<Subject> {
     let mut subjects = changed(world);
     if world.events().is_multiple_of(CLICKS_EVERY)
         || world.cause() == EventId::default()
-        || world.coverage().is_some()
+        || world.is_trace()
     {
         subjects.extend(everything(world));
     }
@@ -238,6 +238,6 @@ impl Truth<'_> {
         self.has_rafts_rules()
             && self.those(Server::was_wiped) == NodeSet::EMPTY
             && self.run.monitor().is_safe()
-            && self.world.coverage().is_none()
+            && !self.world.is_trace()
     }
 }

@@ -35,7 +35,7 @@ impl Continuation {
         if now.steps_taken() < now.scenario().steps.len()
             || now.is_within_step()
             || world.has_changing_faults()
-            || world.coverage().is_some()
+            || world.is_trace()
         {
             return None;
         }

@@ -59,7 +59,7 @@ impl<'v> PageReader<'v> {
                 self.promises.collect_headline(&headline.sentence, &truth);
             }
         }
-        if world.coverage().is_none() {
+        if !world.is_trace() {
             self.story.check(&session.story(), &truth, self.verdicts);
             for sentence in self.reporter.report(world) {
                 judge_sentence(&sentence, &truth, self.verdicts);

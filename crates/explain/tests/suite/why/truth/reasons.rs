@@ -342,8 +342,8 @@ claims_of!(Reason, REASONS, fn reason(at) {
     WriteWasLost(write, number) => [!at.run.monitor().is_safe() && at.is_operation(&write, |record| record.number == number) && is_ok(at, number)],
     Logged(sentence) => [at.happenings().any(|(_, happening)| *happening == sentence.0)],
 
-    VotesUnseen(server, term) => [at.candidates(term).contains(server), at.world.coverage().is_some()],
-    PreVotesUnseen(server, term) => [asks_first(at, server), at.term(server).next() == term, at.world.coverage().is_some()],
+    VotesUnseen(server, term) => [at.candidates(term).contains(server), at.world.is_trace()],
+    PreVotesUnseen(server, term) => [asks_first(at, server), at.term(server).next() == term, at.world.is_trace()],
     IsCandidate(server, term, votes) => [at.candidates(term).contains(server), has_votes(at, server, votes)],
     IsPreCandidate(server, term, votes) => [asks_first(at, server), at.term(server).next() == term, has_votes(at, server, votes)],
     OwnVoteWaits => [
@@ -399,7 +399,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
         latency == at.world.slowest_latency(),
     ],
     NobodyMay => [at.running().iter().all(|id| !may_campaign(at, id) || at.server(id).is_leader() || timer(at, id).is_none())],
-    LeaderUnseen | CopiesUnseen(..) | ArrivalUnseen => [at.world.coverage().is_some()],
+    LeaderUnseen | CopiesUnseen(..) | ArrivalUnseen => [at.world.is_trace()],
 
     KeepsDeposing(server, since, count) => [
         count as usize <= at.happenings().filter(|&(time, happening)| time >= since.0 && matches!(happening, Happening::Rule(_, Rule::StepDown { .. }))).count(),
@@ -442,7 +442,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     ChangeWaitsForReply(learners, index) => [each(learners.0, |learner| at.server(learner).log().last_index() >= index)],
     QueuedChanges(count) => [node(at, at.actor()).waiting_change().is_some_and(|(_, queued)| queued == count)],
     MayAbandonChange => [!at.members(at.actor()).learners().is_empty()],
-    Follows(server, leader, term) => [follows(at, server, leader, term), at.leads(leader, term) || at.world.coverage().is_some()],
+    Follows(server, leader, term) => [follows(at, server, leader, term), at.leads(leader, term) || at.world.is_trace()],
     FollowsCrashed(server, leader, term) => [follows(at, server, leader, term), at.is_down(leader)],
     FollowsPaused(server, leader, term) => [follows(at, server, leader, term), at.leads(leader, term), at.server(leader).is_paused()],
     FollowsFormer(server, leader, term) => [follows(at, server, leader, term), !at.leads(leader, term)],
@@ -469,7 +469,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     // The ground of a refusal follows, and has claims of its own.
     WouldRefuse(voter, candidate) => [at.server(voter).is_up(), at.server(candidate).is_up()],
     WouldGrant(voter, candidate) => [!at.has_rafts_rules() || end(at.server(candidate).log()) >= end(at.server(voter).log())],
-    NotAsked(voter, candidate) => [!at.server(candidate).is_up() || !at.running().contains(voter) || at.server(voter).disk_hangs() || voter == candidate || at.world.coverage().is_some()
+    NotAsked(voter, candidate) => [!at.server(candidate).is_up() || !at.running().contains(voter) || at.server(voter).disk_hangs() || voter == candidate || at.world.is_trace()
         || at.has_change(RuleChange::IgnoreOutsideCandidates) && !at.members(voter).is_voter(candidate)],
     StaleTerm(voters, current, term) => [term <= current, !at.has_rafts_rules() || at.were(voters.0, |voter| voter.hard_state().current_term == current)],
     StillLeads(leader) | LiveLeader(_, leader) | RefusedAsLeader(leader) | RefusedForLeader(_, leader) => [at.were(leader, Server::is_leader)],
@@ -557,7 +557,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     LinksAreLossy(links, loss) => [each_link(links, |from, to| at.world.link(from, to).loss == loss.0)],
     DeletedByConflict(time, leader, term) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| matches!(happening, Happening::Delivered(head) if (head.from, head.term) == (leader, term)))],
     DeletedBySnapshot(time) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| matches!(happening, Happening::Rule(_, Rule::InstallSnapshot { .. })))],
-    DeletedWithoutRule(time) | DeletedByLeader(time) => [was_deleted(at, time.0), !at.has_rafts_rules() || at.world.coverage().is_some()],
+    DeletedWithoutRule(time) | DeletedByLeader(time) => [was_deleted(at, time.0), !at.has_rafts_rules() || at.world.is_trace()],
     LostInCrash(time) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| *happening == Happening::Crashed(at.this_server().id()))],
     Unreported => [!at.has_change(RuleChange::AckBeforeFsync)],
     PerhapsReported => [at.has_change(RuleChange::AckBeforeFsync)],
@@ -674,7 +674,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
         Lapse::Violation => !at.run.monitor().is_safe(),
         Lapse::ChangedRule => !at.has_rafts_rules(),
         Lapse::LostDisk(server) => at.server(server).was_wiped(),
-        Lapse::Recorded => at.world.coverage().is_some(),
+        Lapse::Recorded => at.world.is_trace(),
         Lapse::ImpossibleLogs => !at.world.config().start.is_empty(),
     }],
     WrongRule(rules) => [!rules.0.is_correct(), rules.0.changes().all(|change| at.has_change(change))],
