@@ -9,7 +9,7 @@ use flotilla_simulator::sim::{
 
 use super::description::{Description, awaited_no_op, first_own_entry};
 use super::reasoner::Reasoner;
-use super::silence::{self, ended_reign};
+use super::silence::{self, explain_ended_reign};
 use super::{blame, damage, elections, lab_clients, lag, logs};
 use crate::facts::{
     BlamedFaults, EntryStanding, MessageRoute, SEARCHED_MAX, has_lost_result, is_between_servers,
@@ -92,7 +92,7 @@ fn own_entry_came_first(why: &mut Reasoner<'_>, operation: u64) -> Option<()> {
 pub(super) fn failed_read(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
     let state = Why::in_run(Subject::Operation(operation), why.run)?;
     why.say_each(Description::of(&state, why.run));
-    state_of(why, operation).or(Some(Principle::FIND_LEADER))
+    explain_state_of(why, operation).or(Some(Principle::FIND_LEADER))
 }
 
 /// Says that a load asks faster than its clients get results, and what has delayed one of the latest.
@@ -170,9 +170,9 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
     if let Some(principle) = overwritten(why, operation) {
         return Some(principle);
     }
-    if was_down_on_arrival(why, id, operation)
-        || left_office(why, id, record, period)
-        || was_stopped(why, id, operation, period)
+    if explain_was_down_on_arrival(why, id, operation)
+        || explain_left_office(why, id, record, period)
+        || explain_was_stopped(why, id, operation, period)
     {
         // A successor matters only once the reply is overdue.
         if record.ended.is_none() && logs::trip(why, period.start).end < period.end {
@@ -235,7 +235,7 @@ fn no_reply(server: NodeId, operation: u64, world: &World) -> Reason {
 
 /// The rule by which a leader had to hear from a majority before it served a read.
 pub(super) fn rule_of_waiting_read(why: &mut Reasoner<'_>, leader: NodeId, at: Time) -> Principle {
-    if handed_over_lease(why, leader, at) {
+    if explain_handed_over_lease(why, leader, at) {
         Principle::LEASE
     } else {
         Principle::READ
@@ -243,7 +243,7 @@ pub(super) fn rule_of_waiting_read(why: &mut Reasoner<'_>, leader: NodeId, at: T
 }
 
 /// Names the transfer with which a leader had to give up its lease. Returns `false` unless its successor had taken over.
-pub(super) fn handed_over_lease(why: &mut Reasoner<'_>, leader: NodeId, at: Time) -> bool {
+pub(super) fn explain_handed_over_lease(why: &mut Reasoner<'_>, leader: NodeId, at: Time) -> bool {
     let reign = why.career(leader).and_then(|career| career.reign.as_ref());
     let Some(rival) = reign.and_then(|reign| reign.rival.as_ref()) else {
         return false;
@@ -264,7 +264,7 @@ fn transferring(why: &mut Reasoner<'_>, id: NodeId, successor: NodeId) -> Princi
 }
 
 /// Says that the leader left office while the operation waited, and what had held the operation up until then.
-fn left_office(
+fn explain_left_office(
     why: &mut Reasoner<'_>,
     id: NodeId,
     record: &OperationRecord,
@@ -306,7 +306,7 @@ fn left_office(
         if let Some(entry) = entry {
             why.say(Reason::HadAppended(id, entry.index));
         }
-        ended_reign(why, reign, Some(id));
+        explain_ended_reign(why, reign, Some(id));
         silence::ground_of_step_down(why, reign);
     }
 
@@ -323,7 +323,7 @@ fn left_office(
 }
 
 /// A request may come to a server long after the operation began. A server that has appended it got an earlier attempt.
-fn was_down_on_arrival(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> bool {
+fn explain_was_down_on_arrival(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> bool {
     let Some((server, arrival)) = why.run.chronicle.found_down(operation) else {
         return false;
     };
@@ -333,11 +333,13 @@ fn was_down_on_arrival(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> bo
         .flatten()
         .any(|entry| entry.node == id);
 
-    server == id && !has_appended && was_stopped(why, id, operation, Period::instant(arrival))
+    server == id
+        && !has_appended
+        && explain_was_stopped(why, id, operation, Period::instant(arrival))
 }
 
 /// Says that the server was down, which loses a request, or that it is paused. A pause that has ended only delayed it.
-fn was_stopped(why: &mut Reasoner<'_>, id: NodeId, operation: u64, period: Period) -> bool {
+fn explain_was_stopped(why: &mut Reasoner<'_>, id: NodeId, operation: u64, period: Period) -> bool {
     let faults = why.faults;
     let crashes = faults.of(FaultKind::Down(id));
     let first = crashes
@@ -411,8 +413,9 @@ fn not_leader(
     let latest = why.leadership.latest_reign_at(period.end);
     match latest {
         None if why.leadership.latest_reign().is_some() => {}
-        Some(reign) if knows_none && silence::was_removed(why, id, reign.leader, period.end) => {}
-        Some(reign) if silence::has_left(why, id, reign, silence) => {}
+        Some(reign)
+            if knows_none && silence::explain_was_removed(why, id, reign.leader, period.end) => {}
+        Some(reign) if silence::explain_has_left(why, id, reign, silence) => {}
         Some(reign) if is_for_followers => {
             blame::name(why, MessageRoute::inquiry(id, reign.leader, silence));
         }
@@ -430,7 +433,7 @@ fn not_leader(
             .as_ref()
             .is_some_and(|(left, _)| left.at <= period.end)
     {
-        ended_reign(why, reign, Some(id));
+        explain_ended_reign(why, reign, Some(id));
     }
 
     if is_for_followers {
@@ -495,7 +498,7 @@ pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle>
     if let Some(first) = why.run.witness.entries_of(operation).flatten().last()
         && let Some(reign) = why.leadership.reign_in(first.term)
     {
-        why.silently(|why| ended_reign(why, reign, None));
+        why.silently(|why| explain_ended_reign(why, reign, None));
     }
     Some(rule)
 }
@@ -518,7 +521,7 @@ fn idle_session(why: &mut Reasoner<'_>, operation: u64) -> Option<()> {
 }
 
 /// The causes of an operation's state. It has reasons where the truth differs from what its client knows.
-pub(super) fn state_of(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
+pub(super) fn explain_state_of(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
     let world = why.world;
     let Some(trail) = world.trail(operation) else {
         return state_at_server(why, operation);
@@ -595,16 +598,16 @@ fn state_at_server(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> 
                     reign.term,
                     InWords(reign.won.at),
                 ));
-                elections::rise_of(why, reign);
+                elections::explain_rise_of(why, reign);
                 if let Some(earlier) = why.leadership.latest_reign_at(record.asked) {
-                    why.silently(|why| ended_reign(why, earlier, None));
+                    why.silently(|why| explain_ended_reign(why, earlier, None));
                 }
             }
             logs::late_commit(why, entry.index, entry.at);
             why.has_reasons().then_some(Principle::COMMIT)
         }
         Outcome::Failed(OperationFailure::Down(server)) => why
-            .silently(|why| was_stopped(why, server, operation, period))
+            .silently(|why| explain_was_stopped(why, server, operation, period))
             .then_some(Principle::FIND_LEADER),
         Outcome::Failed(OperationFailure::NotLeader(_))
             if let Some((leader, Refusal::HandsOver { to })) =

@@ -114,7 +114,7 @@ pub(super) fn violation(why: &mut Reasoner<'_>) -> Option<Principle> {
     }
     for server in suspects.servers.iter() {
         if world.server(server)?.is_leader() {
-            elections::rise_of(why, why.career(server)?.reign.as_ref()?);
+            elections::explain_rise_of(why, why.career(server)?.reign.as_ref()?);
         }
     }
     principle
@@ -142,7 +142,7 @@ fn rival_candidates(why: &mut Reasoner<'_>, suspects: NodeSet) -> Option<()> {
     }
 
     let everyone = why.world.servers().iter().map(Server::id).collect();
-    if double_votes(why, term, everyone) {
+    if explain_double_votes(why, term, everyone) {
         return Some(());
     }
     for ballot in &ballots {
@@ -154,7 +154,7 @@ fn rival_candidates(why: &mut Reasoner<'_>, suspects: NodeSet) -> Option<()> {
 }
 
 /// Names those of the `voters` that have voted for several candidates. Returns `false` if none has.
-pub(super) fn double_votes(why: &mut Reasoner<'_>, term: Term, voters: NodeSet) -> bool {
+pub(super) fn explain_double_votes(why: &mut Reasoner<'_>, term: Term, voters: NodeSet) -> bool {
     let ballots = why.leadership.ballots(term);
     let mut has_double_vote = false;
     for voter in voters.iter() {
@@ -218,7 +218,7 @@ fn applied_uncommitted(why: &mut Reasoner<'_>, entry: OperationEntry) -> Option<
     }
 
     logs::kept_from_heir(why, node, index, entry.at, heir);
-    elections::rise_of(why, heir);
+    elections::explain_rise_of(why, heir);
     Some(())
 }
 
@@ -241,7 +241,7 @@ fn lost_entry(why: &mut Reasoner<'_>, index: LogIndex) -> Option<Principle> {
         why.say(Reason::LostCopy(server, index, holders.len()));
     }
 
-    let appended = logs::origin_of(why, commit.leader, index, term);
+    let appended = logs::explain_origin_of(why, commit.leader, index, term);
     let heir = first_leader_without(why, index, term, commit.term);
     if wiped.is_empty() && !holders.is_empty() && heir.is_some() {
         why.say(Reason::Declared(commit.leader, index, Several(holders)));
@@ -252,7 +252,7 @@ fn lost_entry(why: &mut Reasoner<'_>, index: LogIndex) -> Option<Principle> {
 
     // A changed rule may have counted a copy that was only in memory.
     for holder in holders.iter() {
-        logs::lost_unwritten(why, holder, index, why.since(appended.unwrap_or(commit.at)));
+        logs::explain_lost_unwritten(why, holder, index, why.since(appended.unwrap_or(commit.at)));
     }
 
     if let Some(heir) = heir
@@ -275,8 +275,8 @@ fn lost_entry(why: &mut Reasoner<'_>, index: LogIndex) -> Option<Principle> {
         // The heir never had the entry, unless its own disk was wiped.
         let period = Period::new(appended.unwrap_or(commit.at), commit.at);
         let without = NodeSet::from(heir.leader).difference(holders);
-        why.silently(|why| lag::kept_from(why, commit.leader, without, period));
-        elections::rise_of(why, heir);
+        why.silently(|why| lag::explain_kept_from(why, commit.leader, without, period));
+        elections::explain_rise_of(why, heir);
         why.relies_on(heir.leader, voters, heir.won.at);
     }
     principle
@@ -375,7 +375,7 @@ fn missed_by_read(
         why.admit_gap();
     }
     let has_changed_rule = principle == Some(Principle::SAFETY);
-    if has_changed_rule && clients::handed_over_lease(why, server, period.end) {
+    if has_changed_rule && clients::explain_handed_over_lease(why, server, period.end) {
         return Some(Principle::LEASE);
     }
     principle
@@ -403,8 +403,8 @@ fn stale_state(
         let wipe = why.backlog(server).wipe();
         if wipe.is_none_or(|wipe| wipe.had < (entry.term, entry.index)) {
             let period = Period::new(entry.at, commit.at);
-            if !silence::was_removed(why, server, entry.node, commit.at) {
-                lag::kept_from(why, entry.node, server.into(), period);
+            if !silence::explain_was_removed(why, server, entry.node, commit.at) {
+                lag::explain_kept_from(why, entry.node, server.into(), period);
             }
         }
     } else if replier.commit_index < entry.index {
@@ -431,7 +431,7 @@ fn unaware(
             why.say(Reason::ForgotCommitIndex(server));
             why.rest_on_crash(server, forgotten.crash);
         }
-        _ if silence::was_removed(why, server, commit.leader, end) => {}
+        _ if silence::explain_was_removed(why, server, commit.leader, end) => {}
         _ => {
             let period = Period::new(commit.at, reign.map_or(end, |reign| reign.won.at));
             blame::name(why, MessageRoute::one_way(commit.leader, server, period));
@@ -439,7 +439,7 @@ fn unaware(
     }
 
     if let Some(reign) = reign {
-        elections::rise_of(why, reign);
+        elections::explain_rise_of(why, reign);
         if replier.committed_term < replier.led && why.world.config().raft.reads != ReadMode::Local
         {
             why.say_of_changed_rule(Reason::RepliedEarly(server, read.number));
@@ -567,7 +567,7 @@ fn stretched_lease(why: &mut Reasoner<'_>, server: NodeId, period: Period) {
     let rival = reign.and_then(|reign| reign.rival.as_ref());
     let start = rival.map_or(period.start, |rival| rival.candidacy.silent_since);
     let lease = Period::new(start, period.end);
-    if silence::clock(why, server, lease, |rate| rate < ClockRate::TRUE) {
+    if silence::explain_clock(why, server, lease, |rate| rate < ClockRate::TRUE) {
         return;
     }
 
@@ -576,7 +576,7 @@ fn stretched_lease(why: &mut Reasoner<'_>, server: NodeId, period: Period) {
     let promises = Period::new(start, rival.map_or(period.end, |rival| rival.won.at));
     let mut is_explained = false;
     for voter in voters.iter() {
-        is_explained |= silence::clock(why, voter, promises, |rate| rate > ClockRate::TRUE);
+        is_explained |= silence::explain_clock(why, voter, promises, |rate| rate > ClockRate::TRUE);
     }
     if !is_explained {
         why.admit_gap();

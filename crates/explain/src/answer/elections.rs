@@ -6,7 +6,7 @@ use flotilla_simulator::clause::Clause;
 use flotilla_simulator::sim::{ClockRate, Server};
 
 use super::reasoner::Reasoner;
-use super::silence::{self, candidacy, earlier_candidacy, ended_reign, vacancy};
+use super::silence::{self, candidacy, earlier_candidacy, explain_ended_reign, vacancy};
 use super::{Description, blame, damage, lag, logs, members};
 use crate::facts::{
     BlamedFaults, ElectionStanding, Leaders, MessageRoute, MissingVotesCause, NoWinnerCause,
@@ -27,7 +27,7 @@ pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
     let reign = why.leadership.latest_reign();
     match reign {
         Some(reign) => {
-            ended_reign(why, reign, None);
+            explain_ended_reign(why, reign, None);
             silence::ground_of_step_down(why, reign);
         }
         None => why.say(Reason::NoLeaderYet),
@@ -45,7 +45,7 @@ pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
 
     // A server that is cut off raises its term, and hinders nobody.
     let (server, team) = best_team(running_servers(world), world)?;
-    if !late_votes(why, server) {
+    if !explain_late_votes(why, server) {
         if let Some(reign) = reign {
             earlier_setbacks(why, reign, server.id(), team);
         }
@@ -136,7 +136,7 @@ fn earlier_setbacks(why: &mut Reasoner<'_>, reign: &Reign, server: NodeId, team:
     if let Some(disruption) = why.leadership.disruption()
         && !team.of().members().contains(disruption.outsider)
         && let Some(best_informed) = servers.max_by_key(|server| server.commit_index())
-        && silence::was_removed(why, disruption.outsider, best_informed.id(), disruption.at)
+        && silence::explain_was_removed(why, disruption.outsider, best_informed.id(), disruption.at)
     {
         why.say(Reason::RaisedTerm(disruption.outsider, disruption.term));
     }
@@ -180,7 +180,7 @@ fn deadlock(why: &mut Reasoner<'_>, connected: NodeSet, ahead: NodeSet) -> Optio
 }
 
 /// Names the disks and links that keep a candidate's votes from arriving in time. Returns `false` if they can arrive.
-fn late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
+fn explain_late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
     let Some(
         cause @ (MissingVotesCause::Log(_)
         | MissingVotesCause::OwnDisk
@@ -377,7 +377,7 @@ fn without_vote(why: &mut Reasoner<'_>, server: NodeId, count: Count) {
         for id in changed.iter() {
             why.rest_on_last(FaultKind::Membership(id), world.now());
         }
-        members::promoted_unheard(why, server, count.others().difference(first));
+        members::explain_promoted_unheard(why, server, count.others().difference(first));
     }
 }
 
@@ -404,7 +404,7 @@ pub(super) fn election(why: &mut Reasoner<'_>, server: NodeId) -> Option<Princip
         Leaders::NobodyCan(NoWinnerCause::TooSlow(_))
     ) {
         rest_on_leaders_crash(why, last);
-        late_votes(why, why.world.server(server)?);
+        explain_late_votes(why, why.world.server(server)?);
     } else if !last.occasion.is_by_action() && last.followed.is_none() {
         previous_election(why, last);
     }
@@ -466,8 +466,8 @@ pub(super) fn late_election(why: &mut Reasoner<'_>, server: NodeId) -> Option<Pr
     let last = why.career(server)?.last.as_deref()?;
     candidacy(why, last);
     rest_on_leaders_crash(why, last);
-    if !late_votes(why, why.world.server(server)?)
-        && !silence::clock(why, server, why.now(), |rate| rate > ClockRate::TRUE)
+    if !explain_late_votes(why, why.world.server(server)?)
+        && !silence::explain_clock(why, server, why.now(), |rate| rate > ClockRate::TRUE)
     {
         why.give_up();
     }
@@ -516,7 +516,7 @@ pub(super) fn win(why: &mut Reasoner<'_>, server: NodeId, term: Term) -> Option<
 
     let rise = why.career(server)?.reign.as_ref()?.rise.as_ref()?;
     wrong_votes(why, &rise.ballot);
-    damage::double_votes(why, term, rise.ballot.votes.nodes());
+    damage::explain_double_votes(why, term, rise.ballot.votes.nodes());
 
     vacancy(why, &rise.candidacy);
     regained_majority(why, rise);
@@ -542,7 +542,7 @@ pub(super) fn leads(why: &mut Reasoner<'_>, id: NodeId, absent: NodeSet) -> Opti
         id,
         Share(why.run.witness.election(id)?.votes),
     ));
-    rise_of(why, reign);
+    explain_rise_of(why, reign);
     if let Some(rise) = &reign.rise
         && rise.candidacy.reign.is_some()
     {
@@ -681,7 +681,7 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
             // A fast clock shortens the wait, which matters only if the replies can come at all.
             let is_named = blame::name_deciding(why, route, heard);
             let is_hasty = blame::against_quorum(why, route, heard).is_none()
-                && silence::clock(why, id, period, |rate| rate > ClockRate::TRUE);
+                && silence::explain_clock(why, id, period, |rate| rate > ClockRate::TRUE);
             if !is_named && !is_hasty {
                 why.give_up();
             }
@@ -844,7 +844,7 @@ pub(super) fn vote(why: &mut Reasoner<'_>, voter: NodeId, candidate: NodeId) -> 
 
     if ballot.is_some_and(|ballot| ballot.despite_log.contains(voter)) {
         why.say_of_changed_rule(Reason::VotedDespiteLog(voter.into(), candidate));
-    } else if !damage::double_votes(why, term, voter.into()) {
+    } else if !damage::explain_double_votes(why, term, voter.into()) {
         why.say_by_rules(Reason::FreeVote(voter, candidate), &[Clause::VoteTerm]);
     }
 
@@ -931,7 +931,7 @@ pub(super) fn failed_transfer(
 }
 
 /// The causes of a server's present role. Its own explanation describes that role.
-pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+pub(super) fn explain_state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     let world = why.world;
     let server = world.server(id)?;
     let now = why.now();
@@ -943,7 +943,7 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> 
             Some(Role::Leader(_)) => {
                 no_successor(why, id);
                 let reign = why.career(id)?.reign.as_ref()?;
-                rise_of(why, reign);
+                explain_rise_of(why, reign);
                 if let Some(rise) = &reign.rise {
                     vacancy(why, &rise.candidacy);
                 }
@@ -961,7 +961,7 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> 
 }
 
 /// Adds the election with which a reign began.
-pub(super) fn rise_of(why: &mut Reasoner<'_>, reign: &Reign) {
+pub(super) fn explain_rise_of(why: &mut Reasoner<'_>, reign: &Reign) {
     why.earlier(reign.won, CauseNote::Won(reign.leader, reign.term), |why| {
         if let Some(rise) = &reign.rise {
             vacancy(why, &rise.candidacy);

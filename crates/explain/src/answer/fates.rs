@@ -4,7 +4,7 @@ use flotilla_raft::{LogIndex, NodeId};
 use flotilla_simulator::sim::{Server, World};
 
 use super::reasoner::Reasoner;
-use super::silence::ended_reign;
+use super::silence::explain_ended_reign;
 use super::{Description, clients, elections, holdups, lab_clients, logs};
 use crate::facts::{
     EntryStanding, FateChange, Holdup, WriteFate, current_leader, effective_entry,
@@ -94,7 +94,7 @@ fn details_of_open_write(why: &mut Reasoner<'_>, request: u64) -> Option<Princip
     });
     why.say_each(details);
 
-    let rule = clients::state_of(why, request);
+    let rule = clients::explain_state_of(why, request);
     why.say_each(prospect_of_request(request, why.run));
     rule
 }
@@ -175,7 +175,7 @@ fn survived(why: &mut Reasoner<'_>, write: &NamedWrite) -> Option<Principle> {
     ));
 
     why.rest_on_crash(crashed, crash);
-    elections::rise_of(why, reign);
+    elections::explain_rise_of(why, reign);
     Some(Principle::UP_TO_DATE)
 }
 
@@ -191,9 +191,9 @@ fn gone(why: &mut Reasoner<'_>, write: &NamedWrite) -> Option<Principle> {
     why.rest_on_request(write.request);
     if let Some(heir) = logs::heir_of(why, entry.index, entry.term) {
         why.only_faults(|why| logs::kept_from_heir(why, entry.node, entry.index, entry.at, heir));
-        elections::rise_of(why, heir);
+        elections::explain_rise_of(why, heir);
         if let Some(removal) = why.run.witness.removal_after(entry) {
-            logs::lost_unwritten(why, entry.node, entry.index, Period::instant(removal.at));
+            logs::explain_lost_unwritten(why, entry.node, entry.index, Period::instant(removal.at));
             why.relies_on(heir.leader, entry.node, removal.at);
         }
     } else {
@@ -232,10 +232,10 @@ fn committed(why: &mut Reasoner<'_>, request: u64) -> Option<(OperationEntry, Pr
     ));
 
     if let Some(reign) = why.leadership.reign_in(term) {
-        why.silently(|why| ended_reign(why, reign, None));
+        why.silently(|why| explain_ended_reign(why, reign, None));
     }
     if let Some(reign) = why.leadership.reign_in(commit.term) {
-        elections::rise_of(why, reign);
+        elections::explain_rise_of(why, reign);
     }
     Some((entry, Principle::OWN_TERM))
 }

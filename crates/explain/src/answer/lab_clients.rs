@@ -7,7 +7,7 @@ use flotilla_simulator::sim::{CONNECT_TIMEOUT, ClientFinding, LossCause, Probabi
 
 use super::elections;
 use super::reasoner::Reasoner;
-use super::silence::ended_reign;
+use super::silence::explain_ended_reign;
 use crate::facts::{BlamedFaults, Holdup, MessageRoute, current_leader};
 use crate::observed::{CutBy, FaultKind};
 use crate::period::Period;
@@ -63,7 +63,7 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
                 .only(|fault| matches!(fault.kind, FaultKind::Cut(..)))
                 .name(why);
             if has_left && !is_cut_off {
-                ended_reign(why, reign, Some(server));
+                explain_ended_reign(why, reign, Some(server));
             }
         }
     }

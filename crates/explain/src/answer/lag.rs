@@ -57,7 +57,7 @@ pub(super) fn rejection(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle>
     match rejection.and_then(|rejection| rejection.overtaken) {
         Some(sent) => {
             why.say(Reason::EntryWasOvertaken(id, end.1.next()));
-            logs::origin_of(why, leader, index, term);
+            logs::explain_origin_of(why, leader, index, term);
             let way = MessageRoute::one_way(leader, id, why.since(sent));
             BlamedFaults::on(why.run, way)
                 .only(|fault| {
@@ -167,10 +167,10 @@ pub(super) fn lack(why: &mut Reasoner<'_>, id: NodeId, end: (Term, LogIndex), te
             damage::rest_on_wipe(why, id, wipe.occasion);
             true
         }
-        (None, Some(missed)) => missed_commit(why, id, missed),
+        (None, Some(missed)) => explain_missed_commit(why, id, missed),
         (None, None) => {
             unwritten.is_some_and(|lost| {
-                logs::lost_unwritten(why, id, lost.first, Period::instant(lost.crashed))
+                logs::explain_lost_unwritten(why, id, lost.first, Period::instant(lost.crashed))
             }) || missed_uncommitted(why, id, end.1, term).is_some()
         }
     };
@@ -186,39 +186,40 @@ pub(super) fn lack(why: &mut Reasoner<'_>, id: NodeId, end: (Term, LogIndex), te
     }
 }
 
-fn missed_commit(why: &mut Reasoner<'_>, id: NodeId, missed: MissedCommit) -> bool {
+fn explain_missed_commit(why: &mut Reasoner<'_>, id: NodeId, missed: MissedCommit) -> bool {
     why.say(Reason::MissedCommit(id, missed.leader, missed.index));
 
     let commit = missed.occasion.at;
     let note = CauseNote::CommittedWithout(missed.leader, missed.index, id);
     let appended = why.earlier(missed.occasion, note, |why| {
-        logs::origin_of(why, missed.leader, missed.index, missed.term)
+        logs::explain_origin_of(why, missed.leader, missed.index, missed.term)
     });
     let period = Period::new(appended.unwrap_or(commit), commit);
-    logs::lost_unwritten(why, id, missed.index, period)
-        || kept_from(why, missed.leader, id.into(), period)
+    logs::explain_lost_unwritten(why, id, missed.index, period)
+        || explain_kept_from(why, missed.leader, id.into(), period)
 }
 
 fn missed_uncommitted(why: &mut Reasoner<'_>, id: NodeId, end: LogIndex, term: Term) -> Option<()> {
     let reign = why.leadership.reign_in(term)?;
     // Later requests have no part in the first gap.
-    let first = logs::request_of(why, |entry| entry.term == term && entry.index == end.next());
-    let appended =
-        first.or_else(|| logs::request_of(why, |entry| entry.term == term && entry.index > end));
+    let first =
+        logs::explain_request_of(why, |entry| entry.term == term && entry.index == end.next());
+    let appended = first
+        .or_else(|| logs::explain_request_of(why, |entry| entry.term == term && entry.index > end));
     let start = appended.map_or(reign.won.at, |entry| entry.at);
 
     // A crash of the leader that came before the entry could arrive is part of the period.
     let left = reign.end.as_ref().map(|(left, _)| left.at);
     let until = left.unwrap_or(why.world.now());
     let period = Period::new(start, until.max(logs::trip(why, start).end));
-    (logs::lost_unwritten(why, id, end.next(), period)
-        || kept_from(why, reign.leader, id.into(), period))
+    (logs::explain_lost_unwritten(why, id, end.next(), period)
+        || explain_kept_from(why, reign.leader, id.into(), period))
     .then_some(())
 }
 
 /// Names what kept a leader's entry from these servers. A leader that waits for a reply sends no further entries, so
 /// the way back counts if nothing was on the way there.
-pub(super) fn kept_from(
+pub(super) fn explain_kept_from(
     why: &mut Reasoner<'_>,
     leader: NodeId,
     servers: NodeSet,

@@ -8,7 +8,7 @@ use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, Server, Sp
 
 use super::description::whereabouts;
 use super::reasoner::Reasoner;
-use super::silence::{ended_reign, vacancy};
+use super::silence::{explain_ended_reign, vacancy};
 use super::{WhyQuestion, blame, clients, elections, fates, lag, members};
 use crate::facts::{
     BlamedFaults, MessageRoute, SEARCHED_MAX, confirmers, holders, holds_back, is_committed,
@@ -43,7 +43,7 @@ pub(super) fn trip(why: &Reasoner<'_>, start: Time) -> Period {
 }
 
 /// Adds the newest request that became such an entry, and returns the entry.
-pub(super) fn request_of(
+pub(super) fn explain_request_of(
     why: &mut Reasoner<'_>,
     is_such: impl Fn(&OperationEntry) -> bool,
 ) -> Option<OperationEntry> {
@@ -60,12 +60,12 @@ pub(super) fn request_of(
     None
 }
 
-fn origin(why: &mut Reasoner<'_>, server: &Server, index: LogIndex) -> Option<Time> {
-    origin_of(why, server.id(), index, server.log().term_at(index)?)
+fn explain_origin(why: &mut Reasoner<'_>, server: &Server, index: LogIndex) -> Option<Time> {
+    explain_origin_of(why, server.id(), index, server.log().term_at(index)?)
 }
 
 /// Adds the request, the membership change or the election that created an entry, and returns its time.
-pub(super) fn origin_of(
+pub(super) fn explain_origin_of(
     why: &mut Reasoner<'_>,
     holder: NodeId,
     index: LogIndex,
@@ -79,21 +79,21 @@ pub(super) fn origin_of(
         (entry.index, entry.term) == (index, term)
             && !held.is_some_and(|held| entry.is_lookalike_of(held))
     };
-    if let Some(entry) = request_of(why, is_it) {
+    if let Some(entry) = explain_request_of(why, is_it) {
         return Some(entry.at);
     }
 
     let server = why.world.server(holder)?;
     let entry = server.log().get(index).filter(|entry| entry.term == term)?;
     if entry.configuration().is_some() {
-        return members::request(why, server, index);
+        return members::explain_request(why, server, index);
     }
     if server.log().term_at(index.previous())? == term {
         return None;
     }
 
     let reign = why.leadership.reign_in(term)?;
-    elections::rise_of(why, reign);
+    elections::explain_rise_of(why, reign);
     Some(reign.won.at)
 }
 
@@ -106,7 +106,7 @@ pub(super) fn append(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         why.blame_changed_rules();
     }
 
-    origin(why, leader, leader.log().last_index());
+    explain_origin(why, leader, leader.log().last_index());
     Some(Principle::APPEND)
 }
 
@@ -116,14 +116,14 @@ pub(super) fn store(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         Reason::LogsMatched(id, received(id, why.world)?.from),
         &[Clause::AppendPrevious, Clause::AppendTerm],
     );
-    origin(why, server, server.log().last_index());
+    explain_origin(why, server, server.log().last_index());
     Some(Principle::REPAIR)
 }
 
 pub(super) fn kept_entries(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     why.say(Reason::NothingConflicted(id, received(id, why.world)?.from));
     let server = why.world.server(id)?;
-    origin(why, server, server.log().last_index());
+    explain_origin(why, server, server.log().last_index());
     Some(Principle::OVERWRITE)
 }
 
@@ -140,12 +140,12 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
     let inherited = inherited_write(why, leader, index);
     if let Some((earlier, write)) = inherited.clone() {
         why.say(Reason::NeededOwnEntry(write, earlier, id, index));
-        origin(why, leader, earlier);
+        explain_origin(why, leader, earlier);
     }
     why.say(Reason::Copies(id, index, Share(copies)));
     wrong_commit(why, leader, index, term, copies);
 
-    if let Some(since) = origin(why, leader, index) {
+    if let Some(since) = explain_origin(why, leader, index) {
         // The other copies were there before the last one, so their delays made no difference.
         let last = received(id, world).map_or(id, |reply| reply.from);
         waited_for(why, id, index, copies, last.into(), why.since(since));
@@ -170,7 +170,7 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
         && why.run.witness.has_committed(leader, index)
     {
         why.say(Reason::WithEarlier(index));
-        origin(why, leader, before);
+        explain_origin(why, leader, before);
         return Some(Principle::OWN_TERM);
     }
     Some(Principle::COMMIT)
@@ -324,7 +324,7 @@ pub(super) fn learn(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         why.blame_changed_rules();
     }
 
-    let appended = origin(why, server, index);
+    let appended = explain_origin(why, server, index);
     if let Some(forgotten) = why.backlog(id).forgotten
         && forgotten.index >= index
     {
@@ -339,7 +339,7 @@ pub(super) fn learn(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     let since = reign.map_or(commit.at, |reign| commit.at.max(reign.won.at));
     if trip(why, since + server.raft().heartbeat).end < world.now() {
         // Even the next heartbeat has not told it, so it may have lacked the entry.
-        lag::kept_from(why, message.from, id.into(), why.since(since));
+        lag::explain_kept_from(why, message.from, id.into(), why.since(since));
     } else {
         blame::name(
             why,
@@ -400,11 +400,11 @@ pub(super) fn own_term(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> O
     if !leader.raft().no_op {
         why.setting(CauseNote::NoNoOp);
     }
-    origin(why, leader, index);
+    explain_origin(why, leader, index);
     if let Some(earlier) = why.leadership.reign_in(leader.log().term_at(index)?) {
-        why.silently(|why| ended_reign(why, earlier, None));
+        why.silently(|why| explain_ended_reign(why, earlier, None));
     }
-    elections::rise_of(why, why.career(id)?.reign.as_ref()?);
+    elections::explain_rise_of(why, why.career(id)?.reign.as_ref()?);
     Some(Principle::OWN_TERM)
 }
 
@@ -443,7 +443,7 @@ pub(super) fn no_commit(
     let index = awaited.unwrap_or_default();
     let is_open = index > leader.commit_index();
     let since = if is_open {
-        origin(why, leader, index)
+        explain_origin(why, leader, index)
     } else {
         None
     };
@@ -503,7 +503,7 @@ pub(super) fn no_commit(
     let is_explained = blame::name_last_outage(why, id, team.with_nodes(confirmed), period)
         || blame::name_deciding(why, awaited, team)
         || blame::name(why, MessageRoute::one_way(id, id, why.now()))
-        || under_repair(why, id, team, period);
+        || explain_under_repair(why, id, team, period);
     why.say_each(whereabouts(id, followers, index, why.run));
     if !is_explained && !why.blame_changed_rules() && trip(why, period.start).end < period.end {
         why.admit_gap();
@@ -512,7 +512,12 @@ pub(super) fn no_commit(
 }
 
 /// Says why the commit needs servers that first had to get earlier entries. Returns `false` if it needs none.
-fn under_repair(why: &mut Reasoner<'_>, leader: NodeId, team: Count, period: Period) -> bool {
+fn explain_under_repair(
+    why: &mut Reasoner<'_>,
+    leader: NodeId,
+    team: Count,
+    period: Period,
+) -> bool {
     let is_open = |made_up: Option<Time>| made_up.is_none_or(|at| at > period.start);
     let behind = team.nodes().difference(leader.into()).iter().filter(|&id| {
         let backlog = why.backlog(id);
@@ -581,10 +586,10 @@ pub(super) fn unnoticed(why: &mut Reasoner<'_>, index: LogIndex) -> Option<Princ
         Several(holders.map(Server::id).collect()),
     ));
 
-    let since = origin(why, owner, index).unwrap_or(world.now());
+    let since = explain_origin(why, owner, index).unwrap_or(world.now());
     let reign = why.leadership.reign_in(term)?;
     let leader = world.server(reign.leader)?;
-    if !ended_reign(why, reign, None) {
+    if !explain_ended_reign(why, reign, None) {
         let missing = unconfirmed(leader, index, world)?;
         let policy = world.config().raft.policy;
         let quorum = Count::of_copies(NodeSet::EMPTY, world.configuration_of(leader), policy);
@@ -613,7 +618,7 @@ pub(super) fn overwrite(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle>
 
     let server = why.world.server(id)?;
     let run = why.run;
-    let entry = request_of(why, |&entry| {
+    let entry = explain_request_of(why, |&entry| {
         entry.node == id && run.witness.removal_after(entry) == Some(removal)
             || is_overwritten_copy(entry, server, removal.first..=removal.last, run)
     });
@@ -660,7 +665,7 @@ pub(super) fn removed(
         if let Some(entry) = entry {
             kept_from_heir(why, entry.node, entry.index, entry.at, reign);
         }
-        elections::rise_of(why, reign);
+        elections::explain_rise_of(why, reign);
     }
     why.relies_on(leader, id, removal.at);
 
@@ -787,7 +792,7 @@ pub(super) fn lost_in_crash(why: &mut Reasoner<'_>, id: NodeId) -> Option<Princi
     if let Some((first, last)) = lost.entries {
         why.say(Reason::NotOnDisk(id, first));
         for index in (first.0..=last.0).take(SEARCHED_MAX) {
-            request_of(why, |entry| entry.index.0 == index && entry.term == term);
+            explain_request_of(why, |entry| entry.index.0 == index && entry.term == term);
         }
     } else {
         why.say(Reason::StateNotOnDisk(id));
@@ -801,7 +806,7 @@ pub(super) fn lost_in_crash(why: &mut Reasoner<'_>, id: NodeId) -> Option<Princi
 }
 
 /// Says that a server had got an entry in the period, but lost it in a crash. Returns `false` if it had not.
-pub(super) fn lost_unwritten(
+pub(super) fn explain_lost_unwritten(
     why: &mut Reasoner<'_>,
     id: NodeId,
     index: LogIndex,
@@ -831,7 +836,11 @@ fn name_crash(why: &mut Reasoner<'_>, id: NodeId, at: Time) -> bool {
 }
 
 /// The causes of a place in a log. Its own explanation describes its state.
-pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Option<Principle> {
+pub(super) fn explain_state_of(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    index: LogIndex,
+) -> Option<Principle> {
     let server = why.world.server(id)?;
     why.silently(|why| {
         if index <= server.log().base().0 {
@@ -839,17 +848,17 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> O
         }
 
         let term = server.log().term_at(index)?;
-        origin(why, server, index);
+        explain_origin(why, server, index);
         // An entry of a later term displaces this one. One of an earlier term only shares its index.
         for other in why.world.servers() {
             if other.log().term_at(index) > Some(term) {
-                origin(why, other, index);
+                explain_origin(why, other, index);
             }
         }
 
         if index > server.commit_index()
             && let Some(reign) = why.leadership.reign_in(term)
-            && !ended_reign(why, reign, None)
+            && !explain_ended_reign(why, reign, None)
         {
             no_commit(why, reign.leader, Some(index));
         }

@@ -11,12 +11,16 @@ use crate::observed::majority::configuration_at;
 use crate::wording::{Principle, Reason, Several};
 
 /// Adds the request that led to the configuration at `index`, and returns its time.
-pub(super) fn request(why: &mut Reasoner<'_>, server: &Server, index: LogIndex) -> Option<Time> {
-    requests_for(why, changed_servers(server, index, why.world))
+pub(super) fn explain_request(
+    why: &mut Reasoner<'_>,
+    server: &Server,
+    index: LogIndex,
+) -> Option<Time> {
+    explain_requests_for(why, changed_servers(server, index, why.world))
 }
 
 /// Adds the last request about each of these servers, and returns the time of the latest.
-fn requests_for(why: &mut Reasoner<'_>, servers: NodeSet) -> Option<Time> {
+fn explain_requests_for(why: &mut Reasoner<'_>, servers: NodeSet) -> Option<Time> {
     let now = why.world.now();
     servers
         .iter()
@@ -25,7 +29,11 @@ fn requests_for(why: &mut Reasoner<'_>, servers: NodeSet) -> Option<Time> {
 }
 
 /// Names those of these new voters that could not reply to the leader since before their promotion was requested.
-pub(super) fn promoted_unheard(why: &mut Reasoner<'_>, leader: NodeId, voters: NodeSet) -> bool {
+pub(super) fn explain_promoted_unheard(
+    why: &mut Reasoner<'_>,
+    leader: NodeId,
+    voters: NodeSet,
+) -> bool {
     let is_leader = why.world.server(leader).is_some_and(Server::is_leader);
     let barriers =
         BlamedFaults::on(why.run, MessageRoute::poll(leader, voters, why.now())).barriers();
@@ -48,7 +56,7 @@ pub(super) fn promoted_unheard(why: &mut Reasoner<'_>, leader: NodeId, voters: N
 pub(super) fn change(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     let leader = why.world.server(id)?;
     let (index, new) = leader.log().configuration_at(leader.log().last_index())?;
-    request(why, leader, index);
+    explain_request(why, leader, index);
 
     if new.is_joint() {
         why.say(Reason::Joint(
@@ -76,7 +84,7 @@ pub(super) fn change(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     let promoted = new
         .voters()
         .intersection(changed_servers(leader, index, why.world));
-    if promoted_unheard(why, id, promoted) {
+    if explain_promoted_unheard(why, id, promoted) {
         blame::name(why, MessageRoute::poll(id, promoted, why.now()));
         return Some(Principle::LEARNER);
     }
@@ -89,7 +97,7 @@ pub(super) fn change(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
 pub(super) fn outcome(why: &mut Reasoner<'_>, id: NodeId, changed: NodeSet) -> Option<Principle> {
     let new = why.world.configuration_of(why.world.server(id)?);
     why.say(Reason::ConfigurationCommitted(Several(new.voters()), id));
-    requests_for(why, changed);
+    explain_requests_for(why, changed);
 
     let promoted = changed.intersection(new.voters());
     if !promoted.is_empty() {
@@ -111,7 +119,7 @@ pub(super) fn silent_learners(
     why.say_each(Description::of_present_faults(leader, learners.0, why.run));
     why.say(Reason::LearnsFirst(learners));
 
-    requests_for(why, learners.0);
+    explain_requests_for(why, learners.0);
     let barriers =
         BlamedFaults::on(why.run, MessageRoute::poll(leader, learners.0, why.now())).barriers();
     why.silently(|why| barriers.name(why));
@@ -172,7 +180,7 @@ pub(super) fn dropped(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
             MembershipChange::Members(new) => new.union(old).difference(new.intersection(old)),
             _ => change.nodes(),
         };
-        requests_for(why, servers);
+        explain_requests_for(why, servers);
 
         let learners = servers.intersection(configuration.learners());
         blame::name(why, MessageRoute::poll(id, learners, why.now()));
@@ -182,7 +190,7 @@ pub(super) fn dropped(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     }
 
     let reign = why.career(id)?.reign.as_ref()?;
-    why.silently(|why| silence::ended_reign(why, reign, None));
+    why.silently(|why| silence::explain_ended_reign(why, reign, None));
     Some(Principle::CONFIGURATION)
 }
 
@@ -192,13 +200,13 @@ pub(super) fn superseded(
     (index, term): (LogIndex, Term),
     servers: NodeSet,
 ) -> Option<Principle> {
-    let asked = requests_for(why, servers)?;
+    let asked = explain_requests_for(why, servers)?;
     let heir = logs::heir_of(why, index, term)?;
     if heir.leader != leader {
         why.say(Reason::Replaced(leader, heir.leader, heir.term));
     }
 
     logs::kept_from_heir(why, leader, index, asked, heir);
-    elections::rise_of(why, heir);
+    elections::explain_rise_of(why, heir);
     Some(Principle::OVERWRITE)
 }

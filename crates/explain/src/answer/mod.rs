@@ -6,6 +6,9 @@
 //! done. `blame` decides which faults stood in the way then, and the actions that began them are the [`Cause`]s.
 //!
 //! An answer goes one step back. An earlier event is one cause with its own question, and brings no further causes.
+//!
+//! Each function that takes `why` adds sentences or causes to that answer. Those whose result looks like that of a query
+//! begin with `explain_`.
 
 mod blame;
 mod cause;
@@ -253,11 +256,11 @@ fn trace_state(
 
     match subject {
         Subject::Leader => match world.leader() {
-            Some(leader) => elections::state_of(why, leader),
+            Some(leader) => elections::explain_state_of(why, leader),
             None => why.silently(elections::no_leader),
         },
-        Subject::Node(server) => elections::state_of(why, server),
-        Subject::Entry { node, index } => logs::state_of(why, node, index),
+        Subject::Node(server) => elections::explain_state_of(why, server),
+        Subject::Entry { node, index } => logs::explain_state_of(why, node, index),
         Subject::Operation(number) if is_lost => {
             let write = WriteName::of(&world.operation(number)?.operation);
             why.say(Reason::WriteWasLost(write, number));
@@ -265,9 +268,9 @@ fn trace_state(
         }
         Subject::Operation(number) => match &state.answer {
             Explanation::Operation(operation) if operation.settled.is_some() => {
-                why.silently(|why| clients::state_of(why, number))
+                why.silently(|why| clients::explain_state_of(why, number))
             }
-            _ => clients::state_of(why, number),
+            _ => clients::explain_state_of(why, number),
         },
         Subject::Message(_) | Subject::Vote { .. } => None,
     }

@@ -33,7 +33,7 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
         earlier_candidacy(why, first);
     }
 
-    let is_explained = missed_leaders(why, candidacy);
+    let is_explained = explain_missed_leaders(why, candidacy);
     if !is_explained {
         // A paused server notices its timeout only when it resumes.
         let just_before = Period::instant(Time(at.0.saturating_sub(1)));
@@ -52,8 +52,8 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
         .server(server)
         .map(|server| server.raft().election_timeout);
     let is_early = timeout.is_some_and(|timeout| timer.end.since(timer.start) < timeout.low());
-    let is_hasty =
-        (is_early || !is_explained) && clock(why, server, timer, |rate| rate > ClockRate::TRUE);
+    let is_hasty = (is_early || !is_explained)
+        && explain_clock(why, server, timer, |rate| rate > ClockRate::TRUE);
     if !is_explained && !is_hasty && matches!(candidacy.reset, TimerReset::Heartbeat(..)) {
         why.give_up();
     }
@@ -116,10 +116,11 @@ fn last_reset(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
 }
 
 /// Says what stopped the leaders that could have reset the timer. Returns `false` if it finds nothing.
-fn missed_leaders(why: &mut Reasoner<'_>, candidacy: &Candidacy) -> bool {
+fn explain_missed_leaders(why: &mut Reasoner<'_>, candidacy: &Candidacy) -> bool {
     let Candidacy { server, timer, .. } = *candidacy;
     let followed = candidacy.followed.as_ref();
-    let is_explained = followed.is_some_and(|reign| missed_leader(why, server, reign, timer));
+    let is_explained =
+        followed.is_some_and(|reign| explain_missed_leader(why, server, reign, timer));
     let Some(latest) = &candidacy.reign else {
         return is_explained;
     };
@@ -147,12 +148,17 @@ fn missed_leaders(why: &mut Reasoner<'_>, candidacy: &Candidacy) -> bool {
     if is_unheard {
         why.say(silence);
     }
-    missed_leader(why, server, latest, period) || is_explained
+    explain_missed_leader(why, server, latest, period) || is_explained
 }
 
-fn missed_leader(why: &mut Reasoner<'_>, server: NodeId, reign: &Reign, period: Period) -> bool {
-    if !has_left(why, server, reign, period) {
-        return missed_heartbeats(why, server, reign.leader, period);
+fn explain_missed_leader(
+    why: &mut Reasoner<'_>,
+    server: NodeId,
+    reign: &Reign,
+    period: Period,
+) -> bool {
+    if !explain_has_left(why, server, reign, period) {
+        return explain_missed_heartbeats(why, server, reign.leader, period);
     }
 
     // The timer may have run for most of its time while the leader still sent heartbeats.
@@ -177,14 +183,14 @@ pub(super) fn vacancy(why: &mut Reasoner<'_>, won: &Candidacy) {
     }
 
     if let Some(reign) = &won.reign
-        && !has_left(
+        && !explain_has_left(
             why,
             won.server,
             reign,
             Period::new(won.silent_since, won.timer.end),
         )
     {
-        missed_heartbeats(why, won.server, reign.leader, won.timer);
+        explain_missed_heartbeats(why, won.server, reign.leader, won.timer);
     }
     earlier_candidacy(why, won);
 }
@@ -228,7 +234,7 @@ pub(super) fn listening_since(
 
 /// Says how the leader left office during or before the period. Returns `false` if it had not, or if that made no
 /// difference to this server, because an earlier fault kept it from the leader to the end.
-pub(super) fn has_left(
+pub(super) fn explain_has_left(
     why: &mut Reasoner<'_>,
     server: NodeId,
     reign: &Reign,
@@ -249,11 +255,15 @@ pub(super) fn has_left(
             return false;
         }
     }
-    ended_reign(why, reign, Some(server))
+    explain_ended_reign(why, reign, Some(server))
 }
 
 /// Says how a leader left office. Returns `false` if it had not. `listener` is the server that missed it.
-pub(super) fn ended_reign(why: &mut Reasoner<'_>, reign: &Reign, listener: Option<NodeId>) -> bool {
+pub(super) fn explain_ended_reign(
+    why: &mut Reasoner<'_>,
+    reign: &Reign,
+    listener: Option<NodeId>,
+) -> bool {
     let Some((left, end)) = &reign.end else {
         return false;
     };
@@ -309,8 +319,13 @@ pub(super) fn ground_of_step_down(why: &mut Reasoner<'_>, reign: &Reign) {
 }
 
 /// Says what kept the heartbeats of a leader in office from a server. Returns `false` if that is unknown.
-fn missed_heartbeats(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, period: Period) -> bool {
-    if was_removed(why, id, leader, period.end) {
+fn explain_missed_heartbeats(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    leader: NodeId,
+    period: Period,
+) -> bool {
+    if explain_was_removed(why, id, leader, period.end) {
         return true;
     }
 
@@ -321,12 +336,17 @@ fn missed_heartbeats(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, period:
     }
 
     let is_delayed = BlamedFaults::on(why.run, route).name(why);
-    let is_sluggish = clock(why, leader, period, |rate| rate < ClockRate::TRUE);
+    let is_sluggish = explain_clock(why, leader, period, |rate| rate < ClockRate::TRUE);
     let is_impatient = short_timeout(why, id, leader, period.end).is_some();
     is_delayed || is_sluggish || is_impatient
 }
 
-pub(super) fn was_removed(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, at: Time) -> bool {
+pub(super) fn explain_was_removed(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    leader: NodeId,
+    at: Time,
+) -> bool {
     let Some(leader) = why.world.server(leader) else {
         return false;
     };
@@ -353,7 +373,7 @@ pub(super) fn was_removed(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, at
 }
 
 /// Names a server's clock if it had such a rate in the period.
-pub(super) fn clock(
+pub(super) fn explain_clock(
     why: &mut Reasoner<'_>,
     server: NodeId,
     period: Period,
