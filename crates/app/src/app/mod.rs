@@ -529,7 +529,7 @@ impl App {
         } else if self.is_presenting() {
             self.go_back();
         } else if session.is_some_and(|session| session.time().under_way.is_some()) {
-            self.act(Act::Stop);
+            self.act(Act::CancelMove);
         } else if self.offer().tools == RunTools::Twins && self.session().explains_either_run() {
             self.act(Act::Why(WhyAct::Close));
         } else if self.shows_panel() && is_tool(&self.details().tab) {

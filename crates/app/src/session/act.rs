@@ -161,6 +161,7 @@ pub enum Act {
     Decide(DecisionAct),
     Timer(TimerAct),
     Play,
+    /// Pauses the playback. The name differs from the button's, because [`Verb::Pause`] pauses a server.
     Halt,
     /// *Step*: plays to the next stop and pauses.
     Step,
@@ -181,8 +182,8 @@ pub enum Act {
         wanted: EventFilter,
         back: bool,
     },
-    /// Cancels a long move.
-    Stop,
+    /// Cancels a jump or a search that is still simulating its way to the target.
+    CancelMove,
     /// Removes the user's last action on this branch, and goes to its moment. Without one, restores the previous run.
     Undo,
     /// Reverses the last `Undo`, unless the user has acted or started a run since.
@@ -286,7 +287,7 @@ impl Act {
             | Self::Decide(_)
             | Self::Timer(_)
             | Self::Halt
-            | Self::Stop
+            | Self::CancelMove
             | Self::LeaveDeadEnd
             | Self::Show(_)
             | Self::Discard(_)

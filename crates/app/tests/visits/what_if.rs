@@ -273,7 +273,7 @@ fn a_cancelled_comparison_is_unfinished_until_it_is_resumed() {
     tab.is_quick = false;
     tab.send(Msg::WhatIf(WhatIfMsg::Ask(Some(RunChange::PreVote(true)))));
     assert!(tab.app.session().time().under_way.is_some());
-    tab.act(Act::Stop);
+    tab.act(Act::CancelMove);
     finish(&mut tab);
 
     assert_eq!(changed(&tab).survey.outcomes(), None);

@@ -60,7 +60,7 @@ fn TransportBar(TransportBarProps { context, until }: &TransportBarProps) -> Htm
     };
     let is_running = context.run.playing && !context.run.is_stepping;
     let (name, path, toggle) = match (journey, is_running) {
-        (Some(_), _) => (texts.stop(), icon::STOP, Act::Stop),
+        (Some(_), _) => (texts.stop(), icon::STOP, Act::CancelMove),
         (None, true) => (texts.pause(), icon::PAUSE, Act::Halt),
         (None, false) => (texts.play(), icon::PLAY, Act::Play),
     };

@@ -264,7 +264,7 @@ impl SessionState {
                 .pause_and_jump(|timeline| timeline.seek_event(number)),
             Act::SeekEnd => self.shown.playback.jump(Timeline::seek_end),
             Act::Find { wanted, back } => self.shown.playback.find(wanted, back),
-            Act::Stop => match self.twin.as_ref().map(Twin::stop) {
+            Act::CancelMove => match self.twin.as_ref().map(Twin::stop) {
                 Some(reached) => self
                     .shown
                     .playback

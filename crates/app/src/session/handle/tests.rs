@@ -258,7 +258,7 @@ fn queued_moves_start_from_seek_target() {
 fn cancelled_seek_drops_queued_steps() {
     let session = under_way();
     session.act(Act::NextEvent).unwrap();
-    session.act(Act::Stop).unwrap();
+    session.act(Act::CancelMove).unwrap();
     let event = events(&session);
     rest(&session);
     assert_eq!(events(&session), event);
