@@ -16,7 +16,7 @@ pub use exercise::{
 use flotilla_logs::fate_groups;
 pub use flotilla_logs::{
     Claim, Election, EntryId, EntryVerdict, Fate, FateGroup, History, Impossibility, Logs,
-    LostElection, Possibility, RefusedVote, TermHistory, fates, witness,
+    LostElection, Possibility, RefusedVote, TermHistory, fates, history_for,
 };
 use flotilla_raft::NodeSet;
 pub use flotilla_simulator::scenario::StartFlaw;

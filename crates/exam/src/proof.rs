@@ -16,7 +16,7 @@ use flotilla_text::i18n::{Lang, say};
 pub use repair::{Repair, RepairStep};
 pub use request::request;
 
-use super::{Claim, EntryId, History, Logs, TermHistory, witness};
+use super::{Claim, EntryId, History, Logs, TermHistory, history_for};
 
 /// A run without steps or an end that starts with these logs, in a term that nobody can lead again.
 ///
@@ -43,7 +43,7 @@ pub fn can_run(logs: &Logs) -> bool {
 
 /// Returns `None` if the claim is false, or if the logs [cannot run](can_run).
 pub fn scenario(logs: &Logs, claim: Claim, lang: Lang) -> Option<Scenario> {
-    let mut history = witness(logs, claim)?;
+    let mut history = history_for(logs, claim)?;
     if !can_run(logs) {
         return None;
     }
@@ -83,7 +83,7 @@ pub fn scenario(logs: &Logs, claim: Claim, lang: Lang) -> Option<Scenario> {
 
 /// The last term that had a leader. Some logs need one that left no entry.
 fn current_term(logs: &Logs) -> Term {
-    let history = witness(logs, Claim::Occurs).unwrap_or_default();
+    let history = history_for(logs, Claim::Occurs).unwrap_or_default();
     let last = history.last().map(|leadership| leadership.term);
     logs.highest_term().max(last.unwrap_or_default())
 }

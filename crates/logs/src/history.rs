@@ -111,7 +111,7 @@ pub enum Claim {
 /// The history of [`Claim::Occurs`] leads from empty logs to these. The others continue these logs after their highest
 /// term. That of [`Claim::Loses`] is empty. In that of an entry, the last leader appends one entry and copies its log
 /// to all servers, including those that are down now.
-pub fn witness(logs: &Logs, claim: Claim) -> Option<History> {
+pub fn history_for(logs: &Logs, claim: Claim) -> Option<History> {
     let up = logs.servers().difference(logs.down);
     let election = |id| up.contains(id).then(|| Election::of(logs, id));
     match claim {

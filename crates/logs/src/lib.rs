@@ -24,7 +24,7 @@ mod past;
 
 pub use elections::{Election, RefusedVote};
 pub use fates::{EntryVerdict, Fate, FateGroup, fates};
-pub use history::{Claim, History, TermHistory, witness};
+pub use history::{Claim, History, TermHistory, history_for};
 pub use impossibility::{Impossibility, LostElection};
 pub use logs::{EntryId, GivenLog, Logs, MAX_SERVERS};
 pub use past::Possibility;

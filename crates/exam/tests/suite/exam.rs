@@ -7,7 +7,7 @@ mod repair;
 use std::sync::Arc;
 
 use flotilla_exam::{
-    Answers, Claim, FIGURE_7, FIGURE_8, Fate, History, Logs, Possibility, fates, witness,
+    Answers, Claim, FIGURE_7, FIGURE_8, Fate, History, Logs, Possibility, fates, history_for,
 };
 use flotilla_explain::Run;
 use flotilla_raft::{LogIndex, Span, Term, Time};
@@ -61,7 +61,7 @@ fn replay_fates(logs: &Logs) {
             (Claim::Lost(it.entry), false, Fate::Safe),
             (Claim::Committed(it.entry), true, Fate::Doomed),
         ] {
-            let history = witness(logs, claim);
+            let history = history_for(logs, claim);
             assert_eq!(
                 history.is_none(),
                 it.fate == impossible,
@@ -201,8 +201,8 @@ fn real_logs_are_possible() {
             if before.replace(logs.clone()).as_ref() == Some(&logs) {
                 continue;
             }
-            let history =
-                witness(&logs, Claim::Occurs).unwrap_or_else(|| panic!("seed {seed}: {logs:?}"));
+            let history = history_for(&logs, Claim::Occurs)
+                .unwrap_or_else(|| panic!("seed {seed}: {logs:?}"));
             assert_eq!(
                 replay(&vec![Vec::new(); logs.all().len()], &history),
                 logs.all()

@@ -289,7 +289,7 @@ pub(super) fn explain_ended_reign(
     true
 }
 
-/// Adds one sentence to `ended_reign`, for a question that turns on why the leader left.
+/// Adds one sentence to `explain_ended_reign`, for a question that turns on why the leader left.
 pub(super) fn ground_of_step_down(why: &mut Reasoner<'_>, reign: &Reign) {
     match reign.end {
         Some((_, ReignEnd::HeardTooFew(heard))) => {

@@ -3,7 +3,7 @@
 //! The model of [`flotilla_logs`] answers this from the logs alone. It holds only while the members stay the same, all
 //! writes are on disk, and no earlier term is still at work. At other moments only committed entries count as safe.
 
-use flotilla_logs::{Claim, EntryId, Fate, Logs, fates, witness as history};
+use flotilla_logs::{Claim, EntryId, Fate, Logs, fates, history_for};
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Role, Term};
 use flotilla_simulator::sim::{Flight, MessageHead, MessageSummary, Server, World};
 use flotilla_text::i18n::catalogue;
@@ -217,7 +217,7 @@ fn by_model(world: &World, committed: EntryId, entry: EntryId) -> Option<Outlook
         Fate::Safe => Outlook::Safe,
         Fate::Doomed => Outlook::Doomed,
         Fate::Uncertain => {
-            let history = history(&logs, Claim::Lost(entry))?;
+            let history = history_for(&logs, Claim::Lost(entry))?;
             let winner = &world.servers()[history.last()?.leader.index()];
             let voters: NodeSet = voters(world, winner).map(Server::id).collect();
             let others = voters.difference(winner.id().into());

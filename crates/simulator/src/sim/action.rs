@@ -241,7 +241,7 @@ impl World {
     /// # Errors
     /// The reason why the action is impossible now, which can be told in each language.
     pub fn allows(&self, action: &Action) -> Result<(), Obstacle> {
-        if self.replay.is_some() {
+        if self.is_trace() {
             return Err(Obstacle::Recorded);
         }
 

@@ -12,7 +12,7 @@ impl World {
     /// # Errors
     /// If no such timer runs.
     pub fn running_timeout(&self, node: NodeId) -> Result<ArmedTimer, Obstacle> {
-        if self.replay.is_some() {
+        if self.is_trace() {
             return Err(Obstacle::Recorded);
         }
         self.must_campaign(node)?;

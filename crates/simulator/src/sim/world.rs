@@ -147,7 +147,7 @@ impl World {
 
     /// Returns the time of the next event, or `None` if there will be none.
     pub fn next_time(&mut self) -> Option<Time> {
-        if self.replay.is_some() {
+        if self.is_trace() {
             return self.next_observation();
         }
         self.skip_to_next_event();
@@ -156,7 +156,7 @@ impl World {
 
     /// Runs the next event. Returns `false` if there is none.
     pub fn step(&mut self) -> bool {
-        if self.replay.is_some() {
+        if self.is_trace() {
             return self.replay_next();
         }
         self.skip_to_next_event();

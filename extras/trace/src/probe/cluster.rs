@@ -6,13 +6,13 @@ use std::rc::Rc;
 
 use flotilla_raft::{NodeId, NodeSet, ObservedRole, Term, Time};
 
+use super::cross_check::{FieldMeanings, RecordedRpc, Rpcs};
 use super::history::ServerHistories;
 use super::line::{CallSite, Event, LineContent, LogShape, RecordingLine, ServerEvent, Update};
 use super::picture::{Effort, RunPicture};
 use super::rules::RuleChecker;
 use super::state::{Fields, RecordedState};
 use super::texts::FailureSign;
-use super::witness::{FieldMeanings, RecordedRpc, Rpcs};
 use crate::SourceLine;
 
 #[derive(Default)]

@@ -8,13 +8,13 @@ use flotilla_text::i18n::Lang;
 use itertools::join;
 
 use super::cluster::{Cluster, RunPoint};
+use super::cross_check::RecordedRpc;
 use super::line::{CallSite, LineContent, Wait, WaitReason};
 use super::logs::LogOutline;
 use super::printable;
 use super::statements::{BlamedStatement, Execution};
 use super::texts::{BrokenRule, EvidenceTexts, FailureSign, LateStep};
 use super::values::StatementValues;
-use super::witness::RecordedRpc;
 use crate::SourceLine;
 
 /// A place in the student's code.

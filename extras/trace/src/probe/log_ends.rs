@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use flotilla_raft::NodeId;
 
+use super::cross_check::Rpcs;
 use super::line::{ServerEvent, Update};
 use super::state::{Fields, Numbering};
-use super::witness::Rpcs;
 
 /// A server since its last start.
 #[derive(Default)]

@@ -1,12 +1,13 @@
 //! Reads what the recorder (`extras/recorder`) writes about a student's Raft in MIT's lab.
 //! `docs/own-raft-recordings.md` describes the format.
 //!
-//! A recording has every RPC, link and state at its source, so nothing is repaired. `witness` checks
+//! A recording has every RPC, link and state at its source, so nothing is repaired. `cross_check` checks
 //! the fields against the messages. `cluster` then follows the run, for the `rules` of Figure 2, the
 //! `history`, and the `picture`. If the test has failed, `cause` works back from the tester's complaint.
 
 mod cause;
 mod cluster;
+mod cross_check;
 mod damage;
 mod evidence;
 mod history;
@@ -21,7 +22,6 @@ mod state;
 mod statements;
 mod texts;
 mod values;
-mod witness;
 mod words;
 
 use std::collections::HashMap;
@@ -29,6 +29,7 @@ use std::sync::Arc;
 
 use cause::{Complaint, FailedRun};
 use cluster::Follower;
+use cross_check::{FieldMeanings, Rpcs};
 pub use evidence::{CodePlace, Evidence, RecordedFact, ShownRpc};
 use flotilla_raft::{NodeId, NodeSet};
 use itertools::join;
@@ -39,7 +40,6 @@ pub use statements::BlamedStatement;
 pub(super) use texts::EvidenceTexts;
 pub use texts::{BrokenRule, FailureSign};
 pub use values::StatementValues;
-use witness::{FieldMeanings, Rpcs};
 
 use super::problems::{Problems, RemarkText};
 use super::split::Origin;
@@ -210,8 +210,8 @@ impl RecordingReader {
             return Ok(());
         };
 
-        let rpcs = witness::rpcs(followed);
-        let reading = witness::read(followed, &rpcs, failure.is_some());
+        let rpcs = cross_check::rpcs(followed);
+        let reading = cross_check::read(followed, &rpcs, failure.is_some());
         let has_commands = followed.iter().any(|line| {
             matches!(
                 line.event,
@@ -258,7 +258,7 @@ impl RecordingReader {
             let mut earlier = Vec::new();
             if let Some(end) = cause::longest_phase(run) {
                 let phase = &followed[..followed.iter().take_while(|line| line.time < end).count()];
-                let rpcs = witness::rpcs(phase);
+                let rpcs = cross_check::rpcs(phase);
                 let mut follower = Follower::new(servers, &reading, &rpcs, effort);
                 follow(&mut follower, phase, progress, pause).await?;
                 follower.cluster.now = follower.cluster.now.max(end);

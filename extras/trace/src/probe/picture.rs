@@ -18,9 +18,9 @@ use flotilla_simulator::sim::{
 };
 
 use super::cluster::Cluster;
+use super::cross_check::RecordedRpc;
 use super::line::{LineContent, Saved, term};
 use super::state::RecordedLog;
-use super::witness::RecordedRpc;
 use crate::SourceLine;
 
 /// The time for which the picture shows a message that never arrives.

@@ -2,7 +2,7 @@
 
 use flotilla_exam::{
     Answers, Claim, Exercise, ExerciseId, ExerciseSubject, Fate, Kind, LEVELS, Marks, Practice,
-    Request, witness,
+    Request, history_for,
 };
 use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_text::i18n::Lang;
@@ -49,9 +49,13 @@ fn each_wrong_mark_gets_a_reason() {
         let mistakes = exercise.check(&marks, Lang::English);
         assert_eq!(mistakes.len(), count, "{}", exercise.id);
         for claim in mistakes.iter().filter_map(|mistake| mistake.claim) {
-            assert!(witness(&exercise.logs, claim).is_some(), "{}", exercise.id);
+            assert!(
+                history_for(&exercise.logs, claim).is_some(),
+                "{}",
+                exercise.id
+            );
         }
-        let is_possible = witness(&exercise.logs, Claim::Occurs).is_some();
+        let is_possible = history_for(&exercise.logs, Claim::Occurs).is_some();
         assert!(is_possible || exercise.solution() == Marks::Possible(false));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use flotilla_exam::{Answers, Claim, Fate, Logs, Possibility, fates, witness};
+use flotilla_exam::{Answers, Claim, Fate, Logs, Possibility, fates, history_for};
 use flotilla_raft::{NodeSet, Term};
 
 use super::{rank, read, replay, replay_fates};
@@ -177,7 +177,7 @@ fn servers_that_are_down_change_only_the_next_election() {
                     .count();
                 let wins = up.contains(id) && 2 * votes > state.len();
                 assert_eq!(answers.electable().contains(id), wins, "{logs:?}");
-                let history = witness(&logs, Claim::Wins(id));
+                let history = history_for(&logs, Claim::Wins(id));
                 assert_eq!(history.is_some(), wins, "{logs:?}");
                 assert!(
                     history

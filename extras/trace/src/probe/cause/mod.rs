@@ -29,13 +29,13 @@ use itertools::join;
 pub(super) use phases::{cause_of_phase, longest_phase};
 
 use super::cluster::Cluster;
+use super::cross_check::RecordedRpc;
 use super::evidence::{Evidence, RecordedFact};
 use super::history::{AcceptedCommand, Handled, ServerHistories, ServiceMessage};
 use super::line::{Event, LineContent, RecordingLine, ServerEvent, Update};
 use super::rules::Break;
 use super::statements::updates;
 use super::texts::{BrokenRule, FailureSign};
-use super::witness::RecordedRpc;
 use crate::SourceLine;
 
 /// A shorter wait is normal work.

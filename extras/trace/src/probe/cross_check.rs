@@ -1,4 +1,4 @@
-//! Compares the recorded states with the messages, which are a second witness. A field that was
+//! Compares the recorded states with the messages, which tell the same facts. A field that was
 //! matched wrongly would give confident false alarms, so it is switched off.
 
 use std::collections::{HashMap, HashSet};
@@ -192,7 +192,7 @@ impl NumberingTallies {
 }
 
 #[derive(Default)]
-struct Witness<'r> {
+struct CrossCheck<'r> {
     servers: HashMap<NodeId, Fields<'r>>,
     numberings: Vec<NumberingTallies>,
     terms_seen: HashSet<(NodeId, Term)>,
@@ -216,7 +216,7 @@ struct Witness<'r> {
     candidates: RoleCounts<'r>,
 }
 
-impl<'r> Witness<'r> {
+impl<'r> CrossCheck<'r> {
     /// Within one term, a leader only appends, so it still has what it has sent.
     fn reply_arrives(&mut self, rpc: &RecordedRpc<'r>) {
         let request = rpc.request;
@@ -436,19 +436,19 @@ pub(super) fn read<'r>(
         requests: Default::default(),
         commands: Default::default(),
     });
-    let mut witness = Witness {
+    let mut check = CrossCheck {
         numberings: numberings.collect(),
         has_failed,
-        ..Witness::default()
+        ..CrossCheck::default()
     };
     for (server, event) in server_events(lines) {
-        witness.take(server, event, rpcs);
+        check.take(server, event, rpcs);
     }
 
-    let (terms, votes) = witness.tally_terms_and_votes(rpcs);
-    let (numbering, has_log) = witness.best_numbering();
+    let (terms, votes) = check.tally_terms_and_votes(rpcs);
+    let (numbering, has_log) = check.best_numbering();
     let mut last_indices = Tally::default();
-    for (shape, sent) in &witness.candidates_logs {
+    for (shape, sent) in &check.candidates_logs {
         last_indices.add(numbering.last(*shape) == numbering.index(*sent));
     }
 
@@ -477,12 +477,12 @@ pub(super) fn read<'r>(
     };
     let vote = judge(
         "vote",
-        term && initial.vote.is_some() && is_locked("vote", witness.locked_votes),
+        term && initial.vote.is_some() && is_locked("vote", check.locked_votes),
         has_votes,
     );
 
     let stale = log_ends::stale_field(server_events(lines), rpcs, numbering);
-    let lacks_snapshot_index = (witness.has_emptied_log || stale == Some("snapshotIndex"))
+    let lacks_snapshot_index = (check.has_emptied_log || stale == Some("snapshotIndex"))
         && first.is_some_and(|update| update.snapshot.is_none());
     if let Some(meaning) = stale {
         judge(meaning, !lacks_snapshot_index, false);
@@ -492,24 +492,24 @@ pub(super) fn read<'r>(
         term && initial.terms.is_some()
             && !lacks_snapshot_index
             && stale.is_none()
-            && is_locked("log", witness.locked_changes),
-        has_log && empty.length <= 1 && !witness.has_dead_entries,
+            && is_locked("log", check.locked_changes),
+        has_log && empty.length <= 1 && !check.has_dead_entries,
     );
 
     let commit = judge(
         "commit",
         log && initial.commit.is_some(),
-        leader_commit && witness.commit.holds(10),
+        leader_commit && check.commit.holds(10),
     );
 
-    let leader = witness.leader_role(initial.role, rpcs);
+    let leader = check.leader_role(initial.role, rpcs);
     let has_role = judge(
         "role",
         term && initial.role.is_some(),
         leader != initial.role,
     );
     let (leader, candidate) = if has_role {
-        (leader, witness.candidates.usual([leader, initial.role]))
+        (leader, check.candidates.usual([leader, initial.role]))
     } else {
         (None, None)
     };
@@ -527,7 +527,7 @@ pub(super) fn read<'r>(
         log,
         commit,
         leader_commit,
-        matched: log && witness.matched.holds(10),
+        matched: log && check.matched.holds(10),
         last_index: log && last_indices.holds(10),
     };
     FieldMeanings {
