@@ -1,12 +1,12 @@
 //! Follows a run event by event, and keeps all that its explanations need.
 
-use flotilla_simulator::scenario::{Initiator, Observer, RunState, Runner};
+use flotilla_simulator::scenario::{ActionSource, Observer, RunState, Runner};
 use flotilla_simulator::sim::Action;
 
 use crate::facts::BeforeAction;
 use crate::narration::Narration;
 use crate::observed::hops::Hops;
-use crate::observed::{Chronicle, Intent, Observers, Witness};
+use crate::observed::{Chronicle, Initiator, Intent, Observers, Witness};
 use crate::wording::tells_its_effect;
 
 /// A scenario under way, with its explanations. [`Explained`](crate::Explained) reads them.
@@ -88,10 +88,10 @@ impl Observer for Explainer {
         }
     }
 
-    fn after_event(&mut self, action: Option<(Initiator, ActionNotes)>, run: &RunState) {
-        let initiator = action.as_ref().map(|&(initiator, _)| initiator);
-        if let Some((initiator, notes)) = action {
-            self.note_action(initiator, notes, run);
+    fn after_event(&mut self, action: Option<(ActionSource, ActionNotes)>, run: &RunState) {
+        let initiator = action.as_ref().map(|&(source, _)| Initiator::from(source));
+        if let Some((source, notes)) = action {
+            self.note_action(source.into(), notes, run);
         }
 
         let world = run.world();

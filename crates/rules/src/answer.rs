@@ -2,11 +2,11 @@
 
 use flotilla_explain::answer::{Cause, Reasoning, WhyQuestion, WhyTarget};
 use flotilla_explain::narration::{DeedReporter, Sentence};
-use flotilla_explain::observed::Occasion;
+use flotilla_explain::observed::{Initiator, Occasion};
 use flotilla_explain::wording::{CauseNote, Reason};
 use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Policy, Time};
-use flotilla_simulator::scenario::{Advance, BareRun, Initiator};
+use flotilla_simulator::scenario::{Advance, BareRun};
 use flotilla_text::i18n::Translated;
 
 use crate::demonstration::{Fork, with_rafts_rules};

@@ -1,10 +1,9 @@
 //! An earlier moment, or a setting, that led to something.
 
 use flotilla_raft::NodeSet;
-use flotilla_simulator::scenario::Initiator;
 
 use super::WhyQuestion;
-use crate::observed::Occasion;
+use crate::observed::{Initiator, Occasion};
 use crate::wording::{CauseNote, ClientDeed};
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,10 +1,11 @@
 //! Puts the causes of an answer in words. Only the scenario knows what a step was, and who made it.
 
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::{Initiator, NodeSelector, Scenario, Target, Verb};
+use flotilla_simulator::scenario::{NodeSelector, Scenario, Target, Verb};
 use flotilla_text::i18n::{Lang, say};
 
 use super::{Cause, Reasoning};
+use crate::observed::Initiator;
 use crate::wording::{CauseNote, as_step, as_your_action, is_setting};
 
 impl Cause {

@@ -2,7 +2,6 @@
 
 use flotilla_raft::{AppendResult, LogIndex, NodeId, NodeSet, Rule, Term, Time};
 use flotilla_simulator::clause::Clause;
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{Happening, MessageSummary};
 
 use super::logs::{self, received};
@@ -10,7 +9,7 @@ use super::reasoner::Reasoner;
 use super::{blame, damage};
 use crate::facts::{BlamedFaults, MessageRoute};
 use crate::observed::majority::log_end;
-use crate::observed::{FaultKind, MissedCommit, Period, rules_of};
+use crate::observed::{FaultKind, Initiator, MissedCommit, Period, rules_of};
 use crate::wording::{CauseNote, Principle, Reason, Several};
 
 /// The last event is the rejection, or its arrival at the leader.

@@ -3,7 +3,6 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, RequestWait, Rule, Span, Term, Time};
 use flotilla_simulator::check::Count;
 use flotilla_simulator::clause::Clause;
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, Server, SpanRange, World};
 
 use super::description::whereabouts;
@@ -18,8 +17,8 @@ use crate::facts::{
 use crate::narration::write_at;
 use crate::observed::majority::{configuration_at, configuration_of_commit, counted_for_commit};
 use crate::observed::{
-    Career, FaultKind, Observers, Occasion, OperationEntry, Period, Reign, ReignEnd, Removal,
-    RemovedBy, rules_of,
+    Career, FaultKind, Initiator, Observers, Occasion, OperationEntry, Period, Reign, ReignEnd,
+    Removal, RemovedBy, rules_of,
 };
 use crate::wording::{CauseNote, InWords, Principle, Reason, Several, Share, WriteName};
 

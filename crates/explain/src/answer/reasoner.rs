@@ -3,14 +3,14 @@
 use flotilla_raft::{NodeId, NodeSet, Rule, Time};
 use flotilla_simulator::check::Property;
 use flotilla_simulator::clause::Clause;
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{Happening, Server, World};
 
 use super::{Cause, Reasoning};
 use crate::facts::FailedTerms;
 use crate::narration::Narration;
 use crate::observed::{
-    Backlog, Career, FaultHistory, FaultKind, FaultPeriod, Leadership, Observers, Occasion, Period,
+    Backlog, Career, FaultHistory, FaultKind, FaultPeriod, Initiator, Leadership, Observers,
+    Occasion, Period,
 };
 use crate::wording::{
     CauseNote, ClientDeed, InWords, LinkDirection, Principle, Reason, RuleTitles,

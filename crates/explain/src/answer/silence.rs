@@ -1,7 +1,6 @@
 //! Says why a server asked for votes: what had last reset its election timer, and why no heartbeat reset it again.
 
 use flotilla_raft::{NodeId, Term, Time};
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::ClockRate;
 
 use super::elections;
@@ -9,7 +8,7 @@ use super::reasoner::Reasoner;
 use crate::facts::{BlamedFaults, MessageRoute, is_removed};
 use crate::observed::majority::configuration_at;
 use crate::observed::{
-    Candidacy, FaultKind, Occasion, Period, Reign, ReignEnd, TimeoutChoice, TimerReset,
+    Candidacy, FaultKind, Initiator, Occasion, Period, Reign, ReignEnd, TimeoutChoice, TimerReset,
 };
 use crate::wording::{CauseNote, InWords, Reason, Share};
 

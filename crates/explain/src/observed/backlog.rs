@@ -1,11 +1,10 @@
 //! Remembers how each server last fell behind: it missed a commit, lost entries in a crash, began with an empty disk, or forgot its commitIndex.
 
 use flotilla_raft::{LogIndex, NodeId, Term, Time};
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{Server, World};
 
-use super::Occasion;
 use super::majority::log_end;
+use super::{Initiator, Occasion};
 
 /// The first commit that a server has missed since it last had all committed entries.
 #[derive(Clone, Copy, Debug)]

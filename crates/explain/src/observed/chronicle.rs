@@ -4,7 +4,6 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term, Time};
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{
     Action, ClockRate, Happening, IntermittentStep, LossCause, OperationStep, Probability,
     REQUESTS_MAX, Server, SpanRange, World,
@@ -16,7 +15,7 @@ use super::exchanges::Exchanges;
 use super::fault_history::CutBy;
 use super::majority::log_end;
 use super::rejections::Rejections;
-use super::{FaultHistory, FaultKind, Leadership, Occasion, TimeoutChoice};
+use super::{FaultHistory, FaultKind, Initiator, Leadership, Occasion, TimeoutChoice};
 use crate::wording::{CauseNote, InWords, Several, timer_left};
 
 /// A link or a disk is slow if this many trips or writes fill an election timeout. A vote needs two of each.

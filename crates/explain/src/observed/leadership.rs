@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Span, Term, Time};
 use flotilla_simulator::check::Count;
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, World};
 
 use super::majority::log_end;
-use super::{Occasion, Period, place_of};
+use super::{Initiator, Occasion, Period, place_of};
 
 /// Behind a slow disk, a candidate is several elections further when its requests arrive.
 const BALLOTS_KEPT: usize = 4;

@@ -35,7 +35,7 @@ pub(crate) use leadership::{
     rules_of,
 };
 pub(crate) use observers::Observers;
-pub use occasion::Occasion;
+pub use occasion::{Initiator, Occasion};
 pub(crate) use rejections::overtaken_entry;
 pub use witness::{
     AbortedChange, Campaign, Commit, FailedElections, Loss, OperationEntry, OperationHistory,

@@ -1,8 +1,32 @@
 //! An event of the run, and who made it happen.
 
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Initiator;
+use flotilla_simulator::scenario::ActionSource;
 use flotilla_simulator::sim::World;
+
+/// Who or what made an event happen.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Initiator {
+    /// By its index in the script. A user's action is a step, too.
+    Step(usize),
+    /// An action outside the script.
+    Program,
+    RandomFault,
+    /// A link that goes down or comes up by itself.
+    IntermittentLink,
+    /// The settings with which the run began.
+    Start,
+    Servers,
+}
+
+impl From<ActionSource> for Initiator {
+    fn from(source: ActionSource) -> Self {
+        match source {
+            ActionSource::Step(index) => Self::Step(index),
+            ActionSource::Program => Self::Program,
+        }
+    }
+}
 
 /// An event of the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

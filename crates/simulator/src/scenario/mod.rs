@@ -31,7 +31,7 @@ pub use recount::RecountNote;
 pub use report::{FailureReport, NodeReport, OpsReport, Report, ViolationReport};
 pub use resolve::RoleHolders;
 pub use runner::condition::{ConditionOutcome, TimedCondition};
-pub use runner::{Advance, BareRun, Failure, Initiator, Observer, RunState, Runner};
+pub use runner::{ActionSource, Advance, BareRun, Failure, Observer, RunState, Runner};
 pub use script::{
     ByNode, Expectation, ExpectedFact, ExpectedLeader, ExpectedRole, Fact, InFlight, LIVE_TITLE,
     Links, NodeSelector, NodeWord, OpCounts, Scenario, Selector, Step, Stretch, Verb,

@@ -17,7 +17,7 @@ use std::sync::Arc;
 use expecting::PendingExpectation;
 use flotilla_raft::Time;
 use goal::Goal;
-pub use observer::{Initiator, Observer};
+pub use observer::{ActionSource, Observer};
 
 use super::resolve::RoleHolders;
 use super::script::{Scenario, Step, Verb};
@@ -262,15 +262,15 @@ impl<O: Observer> Runner<O> {
     /// # Errors
     /// If the action is impossible. The run is then unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), Obstacle> {
-        self.act_for(Initiator::Program, action)
+        self.act_for(ActionSource::Program, action)
     }
 
-    fn act_for(&mut self, initiator: Initiator, action: Action) -> Result<(), Obstacle> {
+    fn act_for(&mut self, source: ActionSource, action: Action) -> Result<(), Obstacle> {
         let before = self.observer.before_action(&action, &self.state);
         let is_event = action.is_event();
         self.state.world.act(action)?;
         if is_event {
-            self.observe(Some((initiator, before)));
+            self.observe(Some((source, before)));
         }
         Ok(())
     }
@@ -329,7 +329,7 @@ impl<O: Observer> Runner<O> {
     fn carry_out(&mut self, decided: PendingAction) -> Advance {
         let step = self.next_step - 1;
         let is_event = decided.action.is_event();
-        match self.act_for(Initiator::Step(step), decided.action) {
+        match self.act_for(ActionSource::Step(step), decided.action) {
             Ok(()) if !is_event => Advance::Script,
             Ok(()) => {
                 if self.scenario.places_clients(&self.scenario.steps[step]) {
@@ -347,7 +347,7 @@ impl<O: Observer> Runner<O> {
         }
     }
 
-    fn observe(&mut self, action: Option<(Initiator, O::BeforeAction)>) {
+    fn observe(&mut self, action: Option<(ActionSource, O::BeforeAction)>) {
         self.state.check_event();
         self.observer.after_event(action, &self.state);
     }

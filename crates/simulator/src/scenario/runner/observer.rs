@@ -3,18 +3,13 @@
 use super::RunState;
 use crate::sim::Action;
 
+/// Where an action comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Initiator {
-    /// By its index in the script. A user's action is a step, too.
+pub enum ActionSource {
+    /// The step with this index in the script. A user's action is a step, too.
     Step(usize),
-    /// An action outside the script.
+    /// A call of [`Runner::act`](super::Runner::act), outside the script.
     Program,
-    RandomFault,
-    /// A link that goes down or comes up by itself.
-    IntermittentLink,
-    /// The settings with which the run began.
-    Start,
-    Servers,
 }
 
 /// Remembers what it needs about a run. It gets only shared references, so it cannot change what the cluster does.
@@ -27,7 +22,7 @@ pub trait Observer: Clone {
     fn before_action(&self, action: &Action, run: &RunState) -> Self::BeforeAction;
 
     /// The checks have seen the event. `action` is `None` for an event that the simulator has scheduled.
-    fn after_event(&mut self, action: Option<(Initiator, Self::BeforeAction)>, run: &RunState);
+    fn after_event(&mut self, action: Option<(ActionSource, Self::BeforeAction)>, run: &RunState);
 
     /// Follows [`after_event`](Self::after_event) for a step that no file has, once that step has placed its clients.
     fn after_user_action(&mut self, run: &RunState);
@@ -47,7 +42,7 @@ impl Observer for () {
 
     fn at_start(_: &RunState) {}
     fn before_action(&self, _: &Action, _: &RunState) {}
-    fn after_event(&mut self, _: Option<(Initiator, ())>, _: &RunState) {}
+    fn after_event(&mut self, _: Option<(ActionSource, ())>, _: &RunState) {}
     fn after_user_action(&mut self, _: &RunState) {}
     fn at_end(&mut self, _: &RunState) {}
     fn forget(&mut self, _: &RunState) {}

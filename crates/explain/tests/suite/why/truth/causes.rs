@@ -2,9 +2,9 @@
 
 use flotilla_explain::Run;
 use flotilla_explain::answer::Cause;
+use flotilla_explain::observed::Initiator;
 use flotilla_explain::wording::CauseNote;
 use flotilla_raft::{NodeId, Policy, Rule};
-use flotilla_simulator::scenario::Initiator;
 use flotilla_simulator::sim::{Happening, OperationStep, ReadMode, Server, World};
 
 use super::claims::{Finding, claims_of};
