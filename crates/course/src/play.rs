@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
-use flotilla_explain::Run;
+use flotilla_explain::{Explainer, Run};
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::lesson::{
     AllowedVerbs, Answer, Card, Phrase, Placeholders, Task,
 };
 use flotilla_simulator::scenario::{
-    ConditionOutcome, Expectation, Scenario, Step, TimedCondition, all_hold, verb_name,
+    ConditionOutcome, Expectation, Observer, Runner, Scenario, Step, TimedCondition, all_hold,
+    verb_name,
 };
 
 /// The time that a goal gets after the last step of its task.
@@ -19,9 +20,45 @@ const FEEDBACK_DELAY: Span = Span::from_millis(100);
 
 /// The run at the opening of a card.
 #[derive(Clone, Debug)]
-pub struct OpenCard {
-    pub run: Run,
+pub struct OpenCard<O = Explainer> {
+    pub run: Runner<O>,
     pub names: Placeholders,
+}
+
+impl<O: Observer> OpenCard<O> {
+    /// Runs to the opening of the card. For a task, the script ends there. Pass the [scenario of the card](Scenario::of_card).
+    ///
+    /// # Errors
+    /// If the card never opens.
+    pub fn of(scenario: &Arc<Scenario>, seed: u64, card: &Card) -> Result<Self, String> {
+        let mut run = Runner::new(Arc::new(scenario.for_cards().into_owned()), seed);
+        run.extend();
+        run.run_to(card.at);
+
+        if !card
+            .earlier
+            .iter()
+            .all(|earlier| reached(&mut run, earlier))
+        {
+            return Err(
+                "a condition of an earlier card never becomes true, so this card never opens"
+                    .into(),
+            );
+        }
+        if let Some(when) = &card.when
+            && !reached(&mut run, when)
+        {
+            return Err("the `when` condition never becomes true, so the card never opens".into());
+        }
+
+        if let Task::Do { .. } = card.task {
+            let mut script = Scenario::clone(run.script());
+            script.end_for_task(run.steps_taken());
+            run.follow(Arc::new(script));
+        }
+        let names = Placeholders::of(run.world());
+        Ok(Self { run, names })
+    }
 }
 
 /// The outcome of a question.
@@ -48,46 +85,21 @@ impl SettledQuestion {
     }
 }
 
-/// Runs to the opening of the card. For a task, the script ends there. Pass the [scenario of the card](Scenario::of_card).
+/// [`OpenCard::of`] for a run with explanations.
 ///
 /// # Errors
 /// If the card never opens.
 pub fn open(scenario: &Arc<Scenario>, seed: u64, card: &Card) -> Result<OpenCard, String> {
-    let mut run = Run::new(Arc::new(scenario.for_cards().into_owned()), seed);
-    run.extend();
-    run.run_to(card.at);
-
-    if !card
-        .earlier
-        .iter()
-        .all(|earlier| reached(&mut run, earlier))
-    {
-        return Err(
-            "a condition of an earlier card never becomes true, so this card never opens".into(),
-        );
-    }
-    if let Some(when) = &card.when
-        && !reached(&mut run, when)
-    {
-        return Err("the `when` condition never becomes true, so the card never opens".into());
-    }
-
-    if let Task::Do { .. } = card.task {
-        let mut script = Scenario::clone(run.script());
-        script.end_for_task(run.steps_taken());
-        run.follow(Arc::new(script));
-    }
-    let names = Placeholders::of(run.world());
-    Ok(OpenCard { run, names })
+    OpenCard::of(scenario, seed, card)
 }
 
 /// Runs until the outcome of the condition is certain, and returns it.
-pub fn reached(run: &mut Run, condition: &Expectation) -> bool {
+pub fn reached(run: &mut Runner<impl Observer>, condition: &Expectation) -> bool {
     follow(run, &[condition])[0].0
 }
 
 /// Runs until the outcome of every condition is certain.
-fn follow(run: &mut Run, conditions: &[&Expectation]) -> Vec<ConditionOutcome> {
+fn follow(run: &mut Runner<impl Observer>, conditions: &[&Expectation]) -> Vec<ConditionOutcome> {
     let begin = run.world().now();
     let mut open: Vec<_> = conditions
         .iter()
@@ -116,7 +128,7 @@ fn follow(run: &mut Run, conditions: &[&Expectation]) -> Vec<ConditionOutcome> {
 }
 
 /// Finds the right answers on a copy of the run. With `first`, only the answer that comes true first is right.
-pub fn settle(run: &Run, answers: &[Answer], first: bool) -> SettledQuestion {
+pub fn settle(run: &Runner<impl Observer>, answers: &[Answer], first: bool) -> SettledQuestion {
     let conditions: Vec<_> = answers
         .iter()
         .filter_map(|answer| answer.holds.as_ref())

@@ -4,13 +4,12 @@
 use std::fmt;
 use std::sync::Arc;
 
-use flotilla_course::{PATIENCE, open, refused, reply, reseed, settle};
+use flotilla_course::{OpenCard, PATIENCE, refused, reply, reseed, settle};
 use flotilla_exam::{Exercise, ExerciseId};
-use flotilla_explain::Run;
 use flotilla_explain::wording::on_one_line;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::lesson::{Card, Task};
-use flotilla_simulator::scenario::{Advance, MAX_DURATION, Scenario, Step, Verb};
+use flotilla_simulator::scenario::{Advance, BareRun, MAX_DURATION, Scenario, Step, Verb};
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::at_once::at_once;
 use flotilla_timeline::share::SharedRun;
@@ -343,9 +342,14 @@ fn verdict(is_right: bool, about: AnswerTo) -> Answered {
     }
 }
 
+/// A grade shows no sentence of the run, so the run needs no observer.
+fn open_bare(scenario: &Arc<Scenario>, card: &Card) -> Result<OpenCard<()>, Problem> {
+    OpenCard::of(scenario, scenario.seed, card).map_err(Problem::Other)
+}
+
 fn grade_question(item: &GradedCard, chosen: Option<usize>) -> Result<Graded, Problem> {
     let (card, scenario) = item;
-    let open = open(scenario, scenario.seed, card).map_err(Problem::Other)?;
+    let open = open_bare(scenario, card)?;
     let Task::Predict { answers, first, .. } = &card.task else {
         return Err(Problem::NoRightAnswer(card.id.clone()));
     };
@@ -392,9 +396,7 @@ async fn grade_task(
     let lesson = Arc::new(lesson);
 
     pause().await;
-    let mut run = open(&lesson, lesson.seed, card)
-        .map_err(Problem::Other)?
-        .run;
+    let mut run = open_bare(&lesson, card)?.run;
     let opened = run.world().now();
     let ticks = run.ticks();
 
@@ -451,7 +453,7 @@ async fn grade_task(
 }
 
 /// The steps that the student has added to the lesson, with the clients numbered as in `run`.
-fn students_steps(handed_in: &Scenario, lesson: &Scenario, run: &mut Run) -> Vec<Step> {
+fn students_steps(handed_in: &Scenario, lesson: &Scenario, run: &mut BareRun) -> Vec<Step> {
     let authors_script = lesson.for_cards();
     let mut steps = Vec::new();
     for step in &handed_in.steps {
@@ -481,7 +483,7 @@ fn students_steps(handed_in: &Scenario, lesson: &Scenario, run: &mut Run) -> Vec
 
 /// Runs until the goal, `end` or `tick_limit` is reached. Returns the last time at which the goal stopped being true.
 async fn run_to_goal(
-    run: &mut Run,
+    run: &mut BareRun,
     end: Time,
     tick_limit: u64,
     pause: &impl AsyncFn(),
