@@ -1,7 +1,8 @@
-//! Helpers that many tests share: node ids, scenarios, runs, random numbers and the number of seeds.
+//! Helpers that many tests share: node ids, scenarios, runs, random numbers and verbs, and the number of seeds.
 
 mod facts;
 mod keys;
+pub mod random_verbs;
 mod wrong_rules;
 
 use std::collections::BTreeSet;

@@ -4,8 +4,6 @@ mod corner_cases;
 mod exports;
 mod mutants_in_chaos;
 mod outlook;
-mod random_runs;
-mod random_verbs;
 mod requests;
 mod rules;
 mod why;

@@ -11,6 +11,7 @@ mod linearizability;
 mod membership;
 mod mutants;
 mod no_op;
+mod random_runs;
 mod read_routes;
 mod regions;
 mod scenarios;

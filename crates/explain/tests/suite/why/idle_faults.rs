@@ -9,9 +9,8 @@ use flotilla_explain::{Explained, Run};
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{Advance, Scenario, Verb};
 use flotilla_text::i18n::Lang;
+use test_support::random_verbs::{draw, pick, verb_of};
 use test_support::{Random, has_all_seeds, scenario, seeds};
-
-use crate::random_verbs::{draw, pick, verb_of};
 
 const SEEDS: u64 = 150;
 const STEPS: u64 = 10;

@@ -34,9 +34,8 @@ mod visit;
 
 use claims::Verdicts;
 pub use questions::QUESTIONS;
+use test_support::random_verbs::USUAL_VERBS;
 use visit::Visit;
-
-use crate::random_verbs::USUAL_VERBS;
 
 /// Only the free lab says these, which `visits/rest.rs`, `visits/results.rs`, `visits/beats.rs` and
 /// `visits/proxy.rs` of the page check.

@@ -9,10 +9,10 @@ use flotilla_raft::{Policy, RuleChange, Span};
 use flotilla_simulator::scenario::Scenario;
 use flotilla_simulator::sim::Config;
 use flotilla_trace::{CheckedRun, Split};
+use test_support::random_verbs::{OTHER_VERBS, draw, pick, verb_of};
 use test_support::{Random, scenario};
 
 use super::visit::Visit;
-use crate::random_verbs::{OTHER_VERBS, draw, pick, verb_of};
 use crate::why::transcripts::{files_in, scenario_files};
 
 /// Every third run has the next changed rule, so these seeds try each.

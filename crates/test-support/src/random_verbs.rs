@@ -2,7 +2,8 @@
 
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::World;
-use test_support::{Random, scenario};
+
+use crate::{Random, scenario};
 
 /// `$V` is often the leader, `$A` is any server, `$D` one that is down or paused, `$R` an open request, and `#` a fresh number.
 pub const USUAL_VERBS: &[&str] = &[

@@ -21,9 +21,8 @@ use flotilla_simulator::scenario::{
 use flotilla_simulator::sim::kv::Store;
 use flotilla_simulator::sim::{Config, Happening, OperationFailure, Outcome, ReadMode, World};
 use generator::{EXCUSED, random_run, try_step, wait};
+use test_support::random_verbs::{pick, verb_of};
 use test_support::{FOREVER, Random, watch};
-
-use crate::random_verbs::{pick, verb_of};
 
 const SEEDS: u64 = 3_000;
 const CLIENT_SEEDS: u64 = 1_500;

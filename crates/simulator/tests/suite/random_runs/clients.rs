@@ -10,11 +10,11 @@ use flotilla_simulator::sim::kv::Store;
 use flotilla_simulator::sim::{
     ClientEvent, Happening, Leg, LegEnd, OperationStep, Outcome, Probability, RequestState, World,
 };
+use test_support::random_verbs::{choose, draw, pick};
 use test_support::{Random, scenario, watch};
 
 use super::generator::{subset, try_step, wait};
 use super::{PATIENCE, check_effects, check_safety, fail};
-use crate::random_verbs::{choose, draw, pick};
 
 const STEPS: u64 = 30;
 

@@ -7,9 +7,8 @@ use flotilla_explain::Run;
 use flotilla_raft::Span;
 use flotilla_simulator::scenario::{Scenario, Verb, verb_name};
 use flotilla_simulator::sim::{Config, ReadMode};
+use test_support::random_verbs::{OTHER_VERBS, USUAL_VERBS, choose, draw, pick, verb_of};
 use test_support::{Random, scenario};
-
-use crate::random_verbs::{OTHER_VERBS, USUAL_VERBS, choose, draw, pick, verb_of};
 
 /// The settings and verbs that no run draws.
 pub const EXCUSED: &[&str] = &[
