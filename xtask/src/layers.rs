@@ -1,13 +1,16 @@
 //! Checks that dependencies between modules point down, so that there is no cycle. Cargo does that between crates.
+//! It also keeps the lab from depending on an extra.
 //!
 //! Every path that begins with `crate` or `super` counts, also in a re-export. Tests may use any module.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
+use serde_json::Value;
 
-use crate::process::crate_folders;
+use crate::process::{command, crate_folders, output, root};
 
 /// Each folder with all its modules, the lowest first. A module may use only those before it.
 ///
@@ -64,6 +67,35 @@ fn dependencies_point_down() {
     assert!(faults.is_empty(), "\n{faults}");
 }
 
+/// Tests may use an extra, so dev-dependencies do not count.
+#[test]
+fn only_front_ends_depend_on_extras() {
+    let arguments = ["metadata", "--format-version=1", "--no-deps"];
+    let metadata = output(command("cargo").args(arguments)).expect("Cargo runs");
+    let metadata: Value = serde_json::from_str(&metadata).expect("it is JSON");
+    let list = |value: &Value| value.as_array().expect("it is a list").clone();
+    let is_in = |folder: &str, path: &Value| {
+        path.as_str()
+            .is_some_and(|path| Path::new(path).starts_with(root().join(folder)))
+    };
+
+    let mut users = BTreeSet::new();
+    for package in list(&metadata["packages"]) {
+        let uses_extra = list(&package["dependencies"])
+            .iter()
+            .any(|used| used["kind"] != "dev" && is_in("extras", &used["path"]));
+        if uses_extra && is_in("crates", &package["manifest_path"]) {
+            users.insert(package["name"].as_str().expect("it is a text").to_owned());
+        }
+    }
+
+    assert_eq!(
+        Vec::from_iter(users),
+        ["flotilla-app", "flotilla-cli"],
+        "only these crates may depend on an extra"
+    );
+}
+
 /// `test = false` spares Cargo a test program for each of these crates, but it would skip their unit tests in silence.
 #[test]
 fn crates_with_unit_tests_run_them() {
@@ -88,13 +120,13 @@ fn crates_with_unit_tests_run_them() {
 fn faults(folder: &str, order: &str) -> Vec<String> {
     let order = Vec::from_iter(order.split_whitespace());
     let rank = |name: &str| order.iter().position(|known| *known == name);
-    let repository = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let root = module_of(Path::new(folder));
+    let repository = root();
+    let base = module_of(Path::new(folder));
     let mut faults = Vec::new();
     for path in sources(&repository.join(folder)) {
         let file = path.strip_prefix(&repository).expect("it is inside");
         let module = module_of(file);
-        let Some(user) = module.get(root.len()) else {
+        let Some(user) = module.get(base.len()) else {
             continue;
         };
         let file = file.display();
@@ -104,7 +136,7 @@ fn faults(folder: &str, order: &str) -> Vec<String> {
         };
         let text = fs::read_to_string(&path).expect("it is a text");
         for used in paths(text.parse().expect("it is Rust"), &module) {
-            let Some(inside) = used.strip_prefix(&root[..]) else {
+            let Some(inside) = used.strip_prefix(&base[..]) else {
                 continue;
             };
             let name = inside.first().map_or("self", String::as_str);

@@ -4,8 +4,9 @@
 //! event, and so does the run's [`scenario::Observer`]. That is nothing in a [`scenario::BareRun`], which hunts and
 //! measurements use. The crate `flotilla-explain` has an observer that puts the run in words.
 //!
-//! A run only goes forward: this crate does not know branches, links or the course. The library `flotilla` has an example
-//! that [runs a scenario](../flotilla/index.html#run-a-scenario).
+//! A run only goes forward: this crate knows no branches or links. It parses the lesson of a scenario file, but
+//! `flotilla-course` plays it. The library `flotilla` has an example that
+//! [runs a scenario](../flotilla/index.html#run-a-scenario).
 //!
 //! [`check`] counts the copies on the disks, and so knows which entries are committed in fact. The explanations use that
 //! knowledge, and so do the safety checks under changed rules.
