@@ -37,7 +37,7 @@ fn hand_in(assignment: &Arc<Scenario>, student: &str, steps: &[&str]) -> (Option
         .run;
     run.watch_any_goal(run.world().now(), &card.goals());
     for step in steps {
-        run.improvise(verb(step)).expect("it can be done");
+        run.add_step(verb(step)).expect("it can be done");
         run.run_to(run.world().now() + Span::from_millis(300));
     }
     run.run_to(run.world().now() + Span::from_secs(9));

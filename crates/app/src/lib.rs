@@ -17,14 +17,15 @@
 //! | [`what_if`] | a run beside the same actions with one change, and how their outcomes differ |
 //! | [`chapter`], [`slides`] | the figures of a chapter, each with a session of its own; the same chapter before a class |
 //! | [`settings`] | the settings of the whole cluster, and the runs that they start |
-//! | [`in_effect`], [`members`] | the facts behind the lab's marks, and behind a joint change |
+//! | [`in_effect`], [`members`] | the faults and settings that are in effect; the voters during a membership change |
 //! | [`storage`] | the table of all that the browser stores |
-//! | [`memory`], `drafts`, [`unsaved`] | store runs and homework, and keep what they replace |
-//! | [`files`], `sources`, [`editor`] | tell what a file is, keep its text, and hold the editor's draft |
+//! | [`memory`], `drafts`, [`unsaved`] | store runs and homework drafts, and keep the ones that they replace |
+//! | [`files`], `sources`, [`editor`] | detect the kind of an opened file, keep its text, and hold the editor's draft |
 //! | [`note`], [`job`] | the messages under the header, and long work in slices |
 //!
-//! A place hands its session `Controls`: the allowed actions and the source of stops. The host provides only what the app
-//! needs at once; everything else is an effect. Long work, such as checking a log, is a future that ends in a message.
+//! A *place* is one of the six areas of the page, such as *Lab* or *Learn*. It gives its session `Controls`, which say what
+//! the user may do there and where *Step* stops. The host provides only what the app needs synchronously; everything else is
+//! an effect. Long work, such as checking a log, is a future that ends in a message.
 
 mod app;
 pub mod be_the_server;

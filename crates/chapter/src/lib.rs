@@ -1,6 +1,7 @@
 //! Reads a chapter: Markdown in which each line is one text to translate. `docs/chapter.md` describes it.
 //!
-//! The site makes its pages from the result, the build its lists for *Learn* and the search, and the page its slides.
+//! The result has three users. `xtask` makes the chapter's HTML page, the build script of `flotilla-course` lists its
+//! sections for *Learn* and the search, and the web page makes slides.
 
 mod figure;
 mod quiz;

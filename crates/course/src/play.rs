@@ -181,7 +181,7 @@ pub fn solve(run: &mut Run, solution: &[Step]) -> Result<(), (usize, String)> {
     let begin = run.world().now();
     for (place, step) in solution.iter().enumerate() {
         run.run_to(begin + step.at.since(Time::ZERO));
-        let done = run.improvise(step.verb.clone());
+        let done = run.add_step(step.verb.clone());
         done.map_err(|why| (place, why))?;
     }
     Ok(())

@@ -3,13 +3,14 @@
 //! A run stores none of this. [`Decisions`] replays a copy of the run, and makes each [`Decision`] from the server before
 //! and after an event, and from the rules that the core reported. So an event that nobody looks at costs nothing.
 //!
-//! A check has two rulings. The one that Raft demands follows from the compared values. The actual one comes from the
-//! core, and only a changed rule makes them differ.
+//! Each check has two results: the one that Raft demands for the compared values, and the one that the core reported. They
+//! differ only if the user has changed a rule.
 //!
-//! A [`Deed`] says what the server did, and how much that matters. It needs no copy of the world, and recordings have deeds, too.
+//! A [`Deed`] is the short form: what the server did, such as "granted its vote", and how important that is. It needs no
+//! replay, so the log of a real cluster has deeds, too.
 //!
 //! The page's session chooses the decision to show. It draws its [`DecisionMark`] in the logs, and asks its [`Quiz`].
-//! All decisions of one hop stand in the rows of the logs together, as [`HopVerdicts`].
+//! [`HopVerdicts`] has the decisions of all events that one press of *Step* plays, one for each row of the logs.
 
 mod changes;
 mod check;

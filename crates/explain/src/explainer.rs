@@ -9,7 +9,7 @@ use crate::observed::hops::Hops;
 use crate::observed::{Chronicle, Initiator, Intent, Observers, Witness};
 use crate::wording::tells_its_effect;
 
-/// A scenario under way, with its explanations. [`Explained`](crate::Explained) reads them.
+/// A running scenario, with its explanations. [`Explained`](crate::Explained) reads them.
 pub type Run = Runner<Explainer>;
 
 /// The observer of a [`Run`].
@@ -30,7 +30,7 @@ pub(crate) struct RunPast {
 
 /// Facts from just before an action, which the world no longer shows after it.
 pub struct ActionNotes {
-    /// `None` if the action belongs to the last one.
+    /// The state with which the resting headline compares. `None` if the action continues the previous one.
     before: Option<BeforeAction>,
     intent: Option<Intent>,
 }

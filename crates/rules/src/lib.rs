@@ -2,9 +2,9 @@
 //!
 //! A [`Clause`] is one of Raft's rules, and [`definition`] describes a change to it. A [`RuleSet`] has some changes and
 //! the sizes of the quorums. Its [`Judgement`] has a verdict, a reason, and a [`Demonstration`]: a run with a caption
-//! for each step, and its twin with Raft's rules.
+//! for each step, and the same run under Raft's rules.
 //!
-//! This crate starts no threads and has no clock. A search awaits its caller after every run.
+//! This crate starts no threads and has no clock. A search is a future that yields after every run, so the page can draw.
 
 mod address;
 mod answer;

@@ -1,9 +1,9 @@
-//! Work with many runs: measurements over seeds, and the search for a violation.
+//! Runs one scenario with many seeds, to measure it or to find a safety violation.
 //!
 //! [`experiment`] measures a scenario. [`hunt`] draws random faults until a run violates a property, and shrinks that run.
 //! The library `flotilla` has an example that [hunts](../flotilla/index.html#hunt-for-a-counterexample).
 //!
-//! This crate starts no threads and has no clock: its callers spread the seeds, and decide when to stop.
+//! This crate starts no threads and has no clock: its callers spread the seeds over the cores, and decide when to stop.
 
 pub mod experiment;
 pub mod hunt;

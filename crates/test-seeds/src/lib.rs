@@ -1,4 +1,4 @@
-//! The switch between the tests of every day and those of `cargo xtask test --all`.
+//! Tells a slow test how many seeds to try: a tenth by default, and all with `cargo xtask test --all`.
 
 /// `true` if the variable `FLOTILLA_ALL_TESTS` is set. Only then may a test demand that every kind of case occurs.
 pub fn has_all_seeds() -> bool {

@@ -1,6 +1,6 @@
-//! Texts for readers with their translations, and the helpers that read and write text.
+//! The macros that define English texts and look up their translations, and helpers that parse and format text.
 //!
-//! Of the core, this crate knows only the types for times, which get a language's decimal sign.
+//! This crate uses the Raft core only for its time types, which it prints with each language's decimal sign.
 
 pub mod i18n;
 pub mod typed_number;

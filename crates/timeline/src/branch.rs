@@ -92,7 +92,7 @@ pub struct ForkPoint {
 pub struct Branch {
     pub(super) id: BranchId,
     pub(super) parent: Option<BranchId>,
-    /// The branch that was shown when an act forked this one. `parent` may be an ancestor of it.
+    /// The branch that was shown when a user step forked this one. `parent` may be an ancestor of it.
     pub(super) forked_from: Option<BranchId>,
     pub(super) begin: ForkPoint,
     pub(super) script: Arc<Scenario>,
@@ -323,7 +323,7 @@ impl Branch {
     }
 
     /// Makes `run` continue on this branch. It may carry an older script: checkpoints keep the
-    /// script of their time, without later acts.
+    /// script of their time, without later user steps.
     pub(super) fn update_script(&self, run: &mut Run) {
         if !Arc::ptr_eq(run.script(), &self.script) {
             run.follow(self.script.clone());
@@ -339,8 +339,8 @@ impl Branch {
         self.restore(self.checkpoints.at_or_before(0))
     }
 
-    /// `true` if the script has an act at index `step` or later.
-    pub(super) fn has_acts_after(&self, step: usize) -> bool {
+    /// `true` if the script has a user step at index `step` or later.
+    pub(super) fn has_user_steps_after(&self, step: usize) -> bool {
         self.script.steps[step..].iter().any(Step::is_by_user)
     }
 
@@ -387,7 +387,7 @@ impl Branch {
         self.begin
     }
 
-    /// The act that forked this branch, or else its first own step. `None` without a parent.
+    /// The user step that forked this branch, or else its first own step. `None` without a parent.
     pub fn act(&self) -> Option<&Step> {
         self.parent?;
         let own_steps = self.script.steps.get(self.begin.step..)?;
@@ -409,7 +409,7 @@ impl Branch {
         }
     }
 
-    /// The time of [`Branch::known`], or that of the script's last step if it is an act and comes
+    /// The time of [`Branch::known`], or that of the script's last step if it is a user step and comes
     /// later.
     pub fn known_until(&self) -> Time {
         let known_at = self.known().at;

@@ -83,7 +83,7 @@ impl Checkpoints {
         }
 
         // A clone copies the messages in flight, so a busy world gets fewer checkpoints.
-        let spacing = spacing_under_load(run.world().under_way() as u64);
+        let spacing = spacing_under_load(run.world().pending_items() as u64);
         if !(tick / granularity.segment).is_multiple_of(spacing) {
             return;
         }
@@ -243,7 +243,7 @@ impl Granularity {
 }
 
 /// The distance between checkpoints in segments, given
-/// [`World::under_way`](flotilla_simulator::sim::World::under_way). It is a power of two like the distances that
+/// [`World::pending_items`](flotilla_simulator::sim::World::pending_items). It is a power of two like the distances that
 /// thinning leaves, so that both rules keep the same checkpoints.
 const fn spacing_under_load(under_way: u64) -> u64 {
     (1 + under_way / UNDER_WAY_PER_SEGMENT).next_power_of_two()

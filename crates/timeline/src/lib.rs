@@ -1,5 +1,5 @@
 //! Time travel in a simulated Raft cluster: a user can go to any moment of a run, change something
-//! there, and compare the two futures. Runs are deterministic, so a [`Timeline`] stores only
+//! there, and compare the two branches. Runs are deterministic, so a [`Timeline`] stores only
 //! occasional copies of a run, and reaches any other moment by simulating forward from one of them.
 //! [`share`] packs a run with its branches into a link. This crate does not know the clock, the
 //! course or the page.
@@ -11,19 +11,19 @@
 //! - A **run** ([`Run`](flotilla_explain::Run)) is a simulated cluster, its **world**, that follows
 //!   a **script** ([`Scenario`](flotilla_simulator::scenario::Scenario)): settings, a seed, and timed **steps**
 //!   such as "crash S1". A **live** script has no end.
-//! - An **act** is a step that the user added, as opposed to a step from a scenario file.
+//! - A **user step** is one that [`Timeline::act`] added. The other steps come from a scenario file.
 //! - An **event** is one change of the world, such as a delivery, a timeout or a crash.
 //! - A **tick** is one advance of a run: an event, or a step that leaves the world unchanged. Ticks
 //!   count from 1, and "at tick 5" means just after the fifth. They are no unit of time: between
 //!   ticks the run **rests**, and only its clock moves.
 //! - A [**moment**](Moment) is a tick and a simulated time.
-//! - A [**branch**](Branch) is one script, with a record of the part that has been simulated. An
-//!   act in the past **forks** a new branch, and the old one keeps its future.
+//! - A [**branch**](Branch) is one script, with a record of the part that has been simulated. A
+//!   user step in the past **forks** a new branch, and the old one keeps its future.
 //! - The **playhead** is the current moment of the **shown** branch.
 //! - A **checkpoint** is a stored clone of a run. Clones share most of their memory.
 //! - A **segment** is a range of ticks in the search index. Its length doubles whenever the index is
 //!   full. Searches skip segments without a matching event.
-//! - A **journey** takes the playhead to another moment. [`Timeline::seek`] and similar methods
+//! - A **journey** is the simulation behind a jump of the playhead. [`Timeline::seek`] and similar methods
 //!   only start it; the caller then repeats [`Timeline::work`], which simulates a limited number of
 //!   ticks, so that the page stays responsive and can show progress.
 //! - **Weight** estimates memory, in units of about 100 bytes.
@@ -36,7 +36,7 @@
 //! | --- | --- |
 //! | `timelines` | [`Timeline`]: playing, acting, forking, switching branches |
 //! | `moves` | its methods that start, continue and stop a journey |
-//! | `removal` | its methods that take an act out of a script, and put it back |
+//! | `removal` | its methods that take a user step out of a script, and put it back |
 //! | `journey` | the simulation towards a moment, and the search for an event |
 //! | `moment` | [`Moment`] |
 //! | `branch` | [`Branch`], which records every new tick |

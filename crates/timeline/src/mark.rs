@@ -25,7 +25,7 @@ pub enum MarkKind {
     /// A client learns the outcome of its operation.
     Answer,
     Violation,
-    /// The run takes any step: an act of the user, or a step of the scenario file.
+    /// The run takes any step: a user step, or a step of the scenario file.
     Act,
     /// The narration reports a result, such as a new leader or a lost write. It concerns every node.
     Told,

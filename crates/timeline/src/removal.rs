@@ -1,4 +1,4 @@
-//! Takes the user's last act out of a branch, and puts it back.
+//! Takes the last user step out of a branch, and puts it back.
 //!
 //! The past of a branch never changes, and views rely on that. So a branch with another id takes the place of the old one.
 
@@ -15,16 +15,16 @@ use super::timelines::Timeline;
 /// All that [`Timeline::restore_act`] needs.
 #[derive(Clone, Debug)]
 pub struct RemovedAct {
-    /// The branch that had the act. It is gone.
+    /// The branch that had the user step. It is gone.
     pub from: BranchId,
     /// The branch that is shown instead.
     pub rest: BranchId,
-    /// `true` if the act had forked `from`, so that `rest` existed beside it.
+    /// `true` if the user step had forked `from`, so that `rest` existed beside it.
     pub was_fork: bool,
     pub name: EventLine,
     script: Arc<Scenario>,
     index: usize,
-    /// The moment just before the act.
+    /// The moment just before the user step.
     before: Moment,
     parent: Option<BranchId>,
     begin: ForkPoint,
@@ -32,7 +32,7 @@ pub struct RemovedAct {
 }
 
 impl RemovedAct {
-    /// The script that still had the act.
+    /// The script that still had the user step.
     pub const fn script(&self) -> &Arc<Scenario> {
         &self.script
     }
@@ -43,7 +43,7 @@ impl RemovedAct {
 }
 
 impl Branch {
-    /// The index of the last act in the script, wherever the playhead is.
+    /// The index of the last user step in the script, wherever the playhead is.
     pub fn last_act(&self) -> Option<usize> {
         self.script.steps.iter().rposition(Step::is_by_user)
     }
@@ -59,8 +59,8 @@ impl Branch {
 }
 
 impl Timeline {
-    /// Removes the last act of the shown branch, and starts a journey to its moment. A branch that consisted of this act
-    /// goes with it. `None` if there is no act, or if the branch has not been simulated up to it.
+    /// Removes the last user step of the shown branch, and starts a journey to its moment. A branch that consisted of this user step
+    /// goes with it. `None` if there is no user step, or if the branch has not been simulated up to it.
     pub fn remove_last_act(&mut self) -> Option<RemovedAct> {
         let branch = self.branch();
         let index = branch.last_act()?;
@@ -94,7 +94,7 @@ impl Timeline {
         Some(removed)
     }
 
-    /// Reverses the last removal, and starts a journey to just after the act. Nobody may have acted since. Does nothing
+    /// Reverses the last removal, and starts a journey to just after the user step. Nobody may have acted since. Does nothing
     /// if the remaining branch has been discarded.
     pub fn restore_act(&mut self, removed: &RemovedAct) {
         let Some(index) = self.index_of(removed.rest) else {
@@ -122,8 +122,8 @@ impl Timeline {
         );
     }
 
-    /// The branch that the shown one was forked from, if the act at `index` was the first since, and if that branch runs
-    /// like `script` until its own later acts.
+    /// The branch that the shown one was forked from, if the user step at `index` was the first since, and if that branch runs
+    /// like `script` until its own later user steps.
     fn origin_with(&self, script: &Scenario, index: usize, before: Moment) -> Option<BranchId> {
         let shown = self.branch();
         let own_steps = script.steps.get(shown.begin.step..index)?;
@@ -163,8 +163,8 @@ impl Timeline {
             if branch.parent == Some(old_id) {
                 branch.parent = Some(new.id);
                 let begin = branch.fork_point_from(&new);
-                // A branch that only repeats its parent's acts keeps its place.
-                if begin < branch.begin || branch.has_acts_after(begin.step) {
+                // A branch that only repeats its parent's user steps keeps its place.
+                if begin < branch.begin || branch.has_user_steps_after(begin.step) {
                     branch.begin = begin;
                 }
             }

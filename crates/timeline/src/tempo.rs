@@ -70,7 +70,7 @@ pub struct Tempo {
 }
 
 impl Tempo {
-    /// Drops the foreseen events. Call this after an act or a jump in time.
+    /// Drops the foreseen events. Call this after a user step or a jump in time.
     pub fn forget(&mut self) {
         self.scout = None;
         self.slow_spots.clear();

@@ -1,5 +1,5 @@
 //! The [`Timeline`] owns the branches of a run and the playhead. This file plays the run forward,
-//! carries out the user's acts, and switches between branches.
+//! carries out user steps, and switches between branches.
 
 use std::sync::Arc;
 
@@ -19,17 +19,17 @@ pub const BRANCHES_MAX: usize = 32;
 /// A run stops above this [`World::weight`](flotilla_simulator::sim::World::weight): about ten million events of
 /// an ordinary load, or 400 MB.
 const WEIGHT_MAX: usize = 4_000_000;
-/// A run also stops when [`World::under_way`](flotilla_simulator::sim::World::under_way) exceeds this. It is less
+/// A run also stops when [`World::pending_items`](flotilla_simulator::sim::World::pending_items) exceeds this. It is less
 /// than [`WEIGHT_MAX`], because a message takes more memory than a log entry.
-const UNDER_WAY_MAX: usize = 1_000_000;
+const PENDING_ITEMS_MAX: usize = 1_000_000;
 const TICKS_BETWEEN_WEIGHINGS: u64 = 512;
 
-/// `true` if the run must stop before memory runs out. Only some ticks are checked. Playing and
-/// journeys stop there; single steps and acts do not check.
+/// `true` if the run must stop before memory runs out. To save time, it checks only every 512th tick. Playing and
+/// journeys stop there; [`Timeline::step`] and [`Timeline::act`] do not check.
 pub(super) fn is_too_large(run: &Run) -> bool {
     let world = run.world();
     run.ticks().is_multiple_of(TICKS_BETWEEN_WEIGHINGS)
-        && (world.under_way() > UNDER_WAY_MAX || world.weight() > WEIGHT_MAX)
+        && (world.pending_items() > PENDING_ITEMS_MAX || world.weight() > WEIGHT_MAX)
 }
 
 /// The result of [`Timeline::play`].
@@ -50,15 +50,15 @@ pub struct Timeline {
     pub(super) branches: Vec<Branch>,
     /// Index in `branches`.
     pub(super) shown: usize,
-    /// Counts discarded branches too, and thus gives the next id.
+    /// The number of branches ever made, including discarded ones. It is the id of the next branch.
     pub(super) branches_made: u32,
     /// The run at the playhead. It is always on the shown branch.
     pub(super) run: Run,
     pub(super) journey: Option<Journey>,
     /// `true` during the journey to a newly shown branch, or to the moment at which a link opens.
-    /// Acts are refused meanwhile.
+    /// [`Timeline::act`] fails meanwhile.
     pub(super) switching: bool,
-    /// The ticks of the advancing run, when the checkpoints were last weighed.
+    /// The tick at which the memory of the checkpoints was last estimated.
     pub(super) weighed_at: u64,
 }
 
@@ -118,7 +118,7 @@ impl Timeline {
     #[must_use]
     pub fn with_granularity(mut self, granularity: Granularity) -> Self {
         for branch in &mut self.branches {
-            assert_eq!(branch.end().tick, 0, "the past is kept already");
+            assert_eq!(branch.end().tick, 0, "checkpoints exist already");
             branch.set_granularity(granularity);
         }
         self
@@ -207,7 +207,7 @@ impl Timeline {
     /// # Errors
     /// The reason why that is impossible.
     pub fn check(&self, verb: &Verb) -> Result<(), Obstacle> {
-        if self.acts_in_the_past() && self.branches.len() == BRANCHES_MAX {
+        if self.is_in_the_past() && self.branches.len() == BRANCHES_MAX {
             return Err(Obstacle::TooManyBranches(BRANCHES_MAX));
         }
         if self.switching {
@@ -216,28 +216,29 @@ impl Timeline {
         self.run.check(verb)
     }
 
-    /// `true` if the branch has simulated ticks or acts after the playhead, so that a new act must
+    /// `true` if the branch has simulated ticks or user steps after the playhead, so that a new user step must
     /// fork.
-    fn acts_in_the_past(&self) -> bool {
+    fn is_in_the_past(&self) -> bool {
         let branch = &self.branches[self.shown];
-        self.run.ticks() < branch.known().tick || branch.has_acts_after(self.run.steps_taken())
+        self.run.ticks() < branch.known().tick
+            || branch.has_user_steps_after(self.run.steps_taken())
     }
 
-    /// Carries out the user's act at the playhead, and adds it to the script.
+    /// Adds `verb` to the script as a user step at the playhead, and takes that step.
     ///
-    /// In the past, the act forks a new branch and shows it. The old branch stays unchanged. The
-    /// new one keeps the later steps of the scenario file, but not the later acts.
+    /// If the playhead is in the past, the step forks a new branch and shows it. The old branch stays unchanged. The
+    /// new one keeps the later steps of the scenario file, but not the later user steps.
     ///
     /// # Errors
-    /// The reason why the act is impossible. Nothing has changed then.
+    /// The reason why the user step is impossible. Nothing has changed then.
     pub fn act(&mut self, verb: Verb) -> Result<(), String> {
         self.act_observed(verb, &mut |_| {})
     }
 
-    /// Like [`Timeline::act`], and calls `on_event` after each event that the act causes.
+    /// Like [`Timeline::act`], and calls `on_event` after each event that the user step causes.
     ///
     /// # Errors
-    /// The same as those of [`Timeline::act`].
+    /// The reason why the step is impossible. Nothing has changed then.
     pub fn act_observed(
         &mut self,
         verb: Verb,
@@ -245,7 +246,7 @@ impl Timeline {
     ) -> Result<(), String> {
         self.check(&verb)?;
 
-        let is_past = self.acts_in_the_past();
+        let is_past = self.is_in_the_past();
         let mut run = self.run.clone();
         self.journey = None;
         if is_past {
@@ -255,7 +256,7 @@ impl Timeline {
         let branch = &mut self.branches[self.shown];
         let mut before = Before::of(&run);
         // This does not fail: `check` has accepted the verb.
-        run.improvise_observed(verb, &mut |run| {
+        run.add_step_observed(verb, &mut |run| {
             branch.observe_tick(run, before);
             before = Before::of(run);
             on_event(run);
@@ -267,30 +268,28 @@ impl Timeline {
         Ok(())
     }
 
-    /// A copy of the run as an act would find it: without the user's later acts.
+    /// A copy of the run as a user step would find it: without the later user steps.
     pub fn run_for_action(&self) -> Run {
         let mut run = self.run.clone();
-        run.follow(Arc::new(without_later_acts(
+        run.follow(Arc::new(without_later_user_steps(
             &self.branches[self.shown].script,
             run.steps_taken(),
         )));
         run
     }
 
-    /// Shows a new branch that begins at `run`. The user's later acts stay on the old branch.
+    /// Shows a new branch that begins at `run`. The later user steps stay on the old branch.
     fn fork_at(&mut self, run: &mut Run) {
         let branch = &self.branches[self.shown];
         let taken = run.steps_taken();
-        run.follow(Arc::new(without_later_acts(&branch.script, taken)));
+        run.follow(Arc::new(without_later_user_steps(&branch.script, taken)));
 
         let fork = branch.fork(BranchId(self.branches_made), self.parent_for_fork(run), run);
         self.branches_made += 1;
         self.branches.push(fork);
         self.shown = self.branches.len() - 1;
     }
-}
 
-impl Timeline {
     /// The shown branch, or its ancestor if `run` is still in the past that they share.
     fn parent_for_fork(&self, run: &Run) -> BranchId {
         let mut branch = &self.branches[self.shown];
@@ -374,7 +373,7 @@ impl Timeline {
         &self.run
     }
 
-    /// The part of the shown branch's standstills that lies before the playhead.
+    /// The total length of the shown branch's outages, up to the playhead.
     pub fn time_without_commits(&self) -> Span {
         let branch = self.branch();
         let now = self.run.world().now();
@@ -394,23 +393,23 @@ impl Timeline {
         branch.restore(branch.checkpoints.at_or_before(event.saturating_sub(1)))
     }
 
-    /// The run at the last checkpoint up to the playhead for which `is_so` is false, or at the
-    /// start. A search for the moment when something became true begins there.
-    pub fn last_kept_without(&self, is_so: &dyn Fn(&Run) -> bool) -> Run {
+    /// The run at the last checkpoint up to the playhead for which `condition` is false, or at the
+    /// start. A search for the moment when the condition became true begins there.
+    pub fn last_checkpoint_without(&self, condition: &dyn Fn(&Run) -> bool) -> Run {
         let branch = self.branch();
-        let kept = branch.checkpoints.up_to(self.run.ticks());
-        let last = kept.iter().rev().find(|kept| !is_so(kept));
+        let earlier = branch.checkpoints.up_to(self.run.ticks());
+        let last = earlier.iter().rev().find(|run| !condition(run));
         branch.restore(last.unwrap_or_else(|| branch.checkpoints.at_or_before(0)))
     }
 
     /// The first checkpoint of the shown branch after `tick`. Pass a clone of it to
     /// [`Timeline::update_script`] before advancing it.
-    pub(crate) fn kept_after(&self, tick: u64) -> Option<&Run> {
-        self.branch().checkpoints.after(tick).map(|kept| &**kept)
+    pub(crate) fn checkpoint_after(&self, tick: u64) -> Option<&Run> {
+        self.branch().checkpoints.after(tick).map(|run| &**run)
     }
 
     /// Gives `run`, a past moment of the shown branch, the branch's current script with all later
-    /// acts.
+    /// user steps.
     pub fn update_script(&self, run: &mut Run) {
         self.branch().update_script(run);
     }
@@ -430,14 +429,14 @@ impl Timeline {
         &self.branches
     }
 
-    /// `true` during a journey.
+    /// `true` while a jump is unfinished. Call [`Timeline::work`] until it is `false`.
     pub const fn is_under_way(&self) -> bool {
         self.journey.is_some()
     }
 }
 
 /// Keeps the first `taken` steps, and the later steps that come from the scenario file.
-fn without_later_acts(script: &Scenario, taken: usize) -> Scenario {
+fn without_later_user_steps(script: &Scenario, taken: usize) -> Scenario {
     let mut script = script.clone();
     let mut index = 0;
     script.steps.retain(|step| {

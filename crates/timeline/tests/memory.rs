@@ -177,7 +177,7 @@ fn holding_a_held_message_costs_nothing() {
             ]
             "#
         ));
-        timeline.run().world().under_way()
+        timeline.run().world().pending_items()
     });
     assert!(many < 12 * few, "{few} and {many}");
 }

@@ -10,7 +10,7 @@
 //! guesses, and has a reader of its own (`probe`). [`CheckedRun`] orders the findings of both.
 //! [`Recorder`] goes the other way: it writes the trace of a simulated run.
 //!
-//! This crate reads no files and starts no programs: its callers give it the texts.
+//! This crate is an extra: the lab and the course do not depend on it. It reads no files and starts no programs.
 //!
 //! The library `flotilla` has an example that [checks a trace](../flotilla/index.html#check-a-trace).
 

@@ -122,7 +122,7 @@ impl LogsPart {
                 on_why={offers_why.then(|| self.on_mark.clone())} on_verdict={offers_why.then(|| self.on_verdict.clone())}
                 featured={&context.view.featured} previews_cut={cut.is_some()} outsiders={outsiders(context)} {variables}
                 labels={labels(context)} is_short={context.is_card()} hidden={context.session.hidden()} spotlight={context.session.spotlight()}
-                marks_conflicts={context.session.marks_conflicts()} caption={caption(context)} is_moving={!run.under_load } take={context.session.take()}
+                marks_conflicts={context.session.marks_conflicts()} caption={caption(context)} is_moving={!run.under_load } jump_id={context.session.jump_id()}
                 is_playing={run.playing} is_at_turning_point={run.wait.is_some()}
                 suspects={context.session.suspects()} selected={context.selected} on_select={&context.on_select} />
         }

@@ -1,8 +1,9 @@
 //! The regions and tools around a run: the headline, one of four views beside the logs, the side panel, the row of actions, and the
 //! transport bar. Each place shows its own run on the workbench. `styles/base/frame.css` places the regions.
 //!
-//! Each subject has a module, which reads the [`RunContext`]. A subject without state is a set of functions. A subject with state
-//! has a part, which owns that state and gets the earlier parts that it needs. No subject gets the whole [`Workbench`].
+//! Each feature has a module, which reads the run from the [`RunContext`]. A feature without state is a set of functions that
+//! return `Html`. One with state has a hook, such as `use_logs`, which returns a *part*: a struct with that state. Only the shell
+//! and the places get the whole [`Workbench`].
 
 pub(crate) mod actions;
 pub(crate) mod clients;
@@ -95,7 +96,7 @@ pub(crate) fn use_workbench(app: &AppHandle) -> Rc<Workbench> {
     })
 }
 
-/// A place reads the context as the parts do.
+/// Lets a place write `bench.session` for `bench.context.session`.
 impl Deref for Workbench {
     type Target = RunContext;
 

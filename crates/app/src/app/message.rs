@@ -57,7 +57,7 @@ pub enum Msg {
 
     /// Acts on the shown run.
     Act(Act),
-    /// Does the verb for a key. A key cannot show that it is barred, so an impossible verb gets only a remark.
+    /// Does the verb of a keyboard shortcut. A key cannot look disabled, so an impossible verb gets a remark and no error.
     Try(Verb),
     /// Starts a new run with the settings and the seed of the shown one.
     StartAgain,

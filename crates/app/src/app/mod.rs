@@ -408,7 +408,7 @@ impl App {
         }
     }
 
-    /// Whatever turns the screen may keep the act from its run.
+    /// Passes the act to the shown run, unless a card, a slide show or a demonstration controls that run.
     fn act(&mut self, act: Act) {
         self.update_pauses_before(&act);
         match self.offer().turning {
@@ -454,7 +454,7 @@ impl App {
             self.cx.note = None;
         }
 
-        // The question must be in sight.
+        // *Step* will ask the reader to decide, so open the panel with that question.
         if act == Act::Step && self.session().lets_user_decide() == Some(true) {
             self.change_details(|details| details.open_at(WHY));
         }

@@ -17,7 +17,7 @@ impl CrashForecast {
     /// `run` is the run as an action would find it. `None` if the copy cannot tell.
     pub(crate) fn of(mut run: Run, leader: NodeId) -> Option<Self> {
         // A click on the leader takes the same step.
-        run.improvise(Verb::Unplug(leader.into())).ok()?;
+        run.add_step(Verb::Unplug(leader.into())).ok()?;
         let result = RaceResult::of(&run);
 
         let verdict = match result.outcome {

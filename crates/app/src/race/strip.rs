@@ -55,7 +55,7 @@ impl RaceStrip {
     fn run_with(&self, lasts: Span) -> Option<Run> {
         let node = self.node.into();
         let mut copy = self.start.clone();
-        copy.improvise(Verb::Timer { node, lasts }).ok()?;
+        copy.add_step(Verb::Timer { node, lasts }).ok()?;
         Some(copy)
     }
 

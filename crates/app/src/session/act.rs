@@ -1,4 +1,4 @@
-//! The acts of the user. Components change the session only through an [`Act`].
+//! The commands that the page sends to a session. Components change a run only through an [`Act`].
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -33,10 +33,11 @@ pub struct CardRun {
     pub goal: Option<Expectation>,
     /// The goal and its alternatives.
     pub goals: Vec<Expectation>,
+    /// The verbs that the reader may use.
     pub may: AllowedVerbs,
-    /// It also hides the parts that the card does not need.
+    /// What the card shows and highlights. The parts that it does not need are hidden.
     pub picture: CardPicture,
-    /// `true` for a caption and for a step. They keep their focus while the run plays.
+    /// `true` for a caption and for a step of a proof. Their highlights stay while the run plays.
     pub is_caption: bool,
     pub is_question: bool,
     /// `true` for the captions with which a lesson leads up to its first question.
@@ -44,7 +45,7 @@ pub struct CardRun {
     /// `true` for a task whose solution does nothing but crash followers.
     pub spares_leader: bool,
     pub challenge: Option<ChallengeMode>,
-    /// The reader has asked to see it this many times more slowly.
+    /// The factor by which the reader has slowed the playback down.
     pub slowdown: f64,
 }
 
@@ -80,7 +81,7 @@ impl CardRun {
         }
     }
 
-    /// Other cards have their own words for a violation.
+    /// `true` if the headline announces a safety violation. Outside a challenge, the card itself does that.
     pub(super) const fn tells_violations(&self) -> bool {
         self.challenge.is_some()
     }
@@ -117,7 +118,7 @@ fn picture_of(script: &Scenario, card: &Card) -> CardPicture {
         picture.focus.parts.remove(PicturePart::Trays);
     }
 
-    // A step points only at its failure.
+    // A step of a proof highlights nothing but its violation.
     if card.task.step().is_some() {
         picture.focus = Focus::default();
     }
@@ -141,11 +142,12 @@ pub(crate) fn needs_client(script: &Scenario, card: &Card) -> bool {
         || steps.any(|step| step.verb.operation().is_some() || matches!(step.verb, Verb::Load(_)))
 }
 
+/// A request of the user to the shown run: change the cluster, move in time, ask *Why?*, or open another run.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Act {
-    /// Does a verb of a scenario.
+    /// Adds a step with this verb to the script, at the playhead.
     Do(Verb),
-    /// Does a verb for messages to the message with this number alone.
+    /// Applies a verb such as "drop" to the one message with this number.
     DoToMessage(u64, Verb),
     /// Crashes a running server, restarts a crashed one, and resumes a paused one.
     Click(NodeId),
@@ -156,7 +158,7 @@ pub enum Act {
     /// Lets the form send from the client beside this server.
     ChooseClient(NodeId),
     Why(WhyAct),
-    /// Asks about the run that follows this one's playhead.
+    /// Asks *Why?* about the second run of a comparison.
     WhyOfTwin(WhyAct),
     Decide(DecisionAct),
     Timer(TimerAct),
@@ -227,7 +229,7 @@ pub enum Act {
     LastRun,
 }
 
-/// The groups of acts that the session, a pause, a slide and a demonstration treat alike.
+/// A class of acts. The session, the slides and the demonstrations each handle all acts of a class in the same way.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ActKind {
     /// Changes the cluster at the playhead, by a step of the scenario.
@@ -246,12 +248,12 @@ pub(crate) enum ActKind {
     Jump,
     /// Leaves the run and its playhead as they are.
     Preference,
-    /// The part that carries it out decides what becomes of the run and its playhead.
+    /// Any other act. It may or may not move the playhead or replace the run.
     Other,
 }
 
 impl ActKind {
-    /// `Some` for an act that turns a slide or a caption; `true` if it turns back.
+    /// For slides and captions: `Some(false)` goes to the next one, `Some(true)` to the previous one, and `None` stays.
     pub(crate) const fn turn(self) -> Option<bool> {
         match self {
             Self::Play => Some(false),
@@ -408,13 +410,13 @@ pub enum DecisionAct {
     Answer(QuizAnswer),
     /// Shows the decision of this event, which belongs to the same hop.
     Show(u64),
-    /// Goes to an event that the user has clicked on this lane. *Why?* then explains its deed, or else the selection.
+    /// Goes to an event that the user has clicked on this lane. *Why?* then explains what that server did, or else the selection.
     Visit(u64, Host),
     /// Goes to the arrival of the message that the shown decision sends.
     Follow,
 }
 
-/// An action in the past starts a branch, so only a release changes the run.
+/// A drag of a server's election timer. Only its end adds a step, because each step in the past would start a branch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TimerAct {
     /// Pauses, and shows the strip of this server's timer.
@@ -433,8 +435,8 @@ pub enum TimerAct {
     /// Takes the step, but stays paused, because the focus has gone to another control.
     Keep,
     Cancel,
-    /// Plays until the last messages of a fallen leader have arrived, and pauses there.
+    /// Plays until the last messages of a lost leader have arrived, and pauses there.
     LetArrive,
-    /// Pauses as soon as there is a forecast, and shows it.
+    /// Pauses as soon as the winner of the next election can be predicted, and shows the prediction.
     ShowForecast,
 }

@@ -3,23 +3,25 @@
 //! A frame only decides how much simulated time passes. The simulation takes every event up to that
 //! time, so the frame rate never changes a run.
 //!
-//! Each module uses only those before it in this table. A *part* owns its fields, and borrows the earlier parts that it needs.
+//! Each module uses only those before it in this table. A *part* is a struct with the state of one feature. Its methods take
+//! the earlier parts that they need as arguments.
 //!
 //! | module | job |
 //! | --- | --- |
 //! | [`selection`], [`recorded`], [`names`], [`act`], [`view`] | plain values: what the user does, and what the page draws |
-//! | `controls` | the gestures that a place offers |
-//! | `counters` | decides what a candidate or a leader counts |
+//! | `controls` | the actions that a place allows, and where *Step* stops there |
+//! | `counters` | the votes or copies that the picture counts at a candidate or a leader |
 //! | `logs`, `clients`, `cluster` | make the views of one run. The part in `clients` chooses the form's client |
 //! | `playback` | the run at its playhead, and the moves in time. Every later part borrows it |
 //! | `inspector`, `metrics` | the parts that replay the run for these views |
 //! | `actions` | changes the run, and has the part for *Undo* |
 //! | `decision` | the part for a server's decision and *Let me decide* |
-//! | `lesson_card` | what the open card points at |
+//! | `lesson_card` | the parts of the picture that the open card of a lesson highlights |
 //! | `headline`, `timers`, `why` | the parts for the headline, the election timers and *Why?* |
-//! | `open_run` | joins the parts |
+//! | `viewpoint` | the part for *See what S1 knows* |
+//! | `open_run` | owns all parts of one run |
 //! | `stage` | makes the scene |
-//! | `handle` | offers all that to the page, and keeps what outlives a run |
+//! | `handle` | the [`Session`] itself: the methods that the page calls, the earlier runs, and the lecture |
 
 pub mod act;
 mod actions;

@@ -1,4 +1,4 @@
-//! One run as the page has it open. It joins the parts, and lends them to each other.
+//! The state of one run in the page. It owns a part for each feature, and has the methods that need several parts.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -35,15 +35,21 @@ use crate::host::Clock;
 
 pub(crate) struct OpenRun {
     pub(crate) client_choice: ClientChoice,
+    /// The timeline, its playhead and the speed.
     pub(crate) playback: Playback,
+    /// The replays that find the history of the selected thing.
     pub(crate) inspecting: Inspecting,
     pub(crate) metrics: MetricsCache,
     pub(crate) history: UndoHistory,
+    /// The shown decision of a server, and the quiz of *Let me decide*.
     pub(crate) deciding: Deciding,
+    /// Chooses the headline, and slows the playback down so that it can be read.
     pub(crate) teller: Teller,
+    /// The election timer that the user drags, and the predicted winner.
     pub(crate) timers: Timers,
+    /// The open question of *Why?*, and its answer.
     pub(crate) asking: Asking,
-    /// `None` while the page shows everything.
+    /// Present while the page shows only what one server knows.
     pub(crate) viewpoint: Option<Viewpoint>,
 }
 
@@ -118,7 +124,7 @@ impl OpenRun {
         open
     }
 
-    /// The same run at the same moment, free of its card and its presentation. Its steps count as prepared.
+    /// A copy of the run at the same moment, without its card and its presentation. *Undo* cannot remove its steps.
     pub(crate) fn copy(&self, controls: Controls) -> Self {
         let mut timeline = self.playback.timeline().clone();
         timeline.continue_script();
@@ -162,9 +168,10 @@ impl OpenRun {
     }
 }
 
-/// The gestures that concern several parts.
+/// The acts that need several parts.
 impl OpenRun {
-    /// Lets a request arrive that only the picture shows on its way. So a gesture meets the same run at every speed.
+    /// The picture holds a request without latency in flight for a moment. This delivers it, so that the effect of the next
+    /// act does not depend on the playback speed.
     pub(crate) fn deliver_request(&mut self) {
         if self.teller.holds_request(&self.playback) {
             self.playback.playhead.finish_instant();
@@ -224,10 +231,10 @@ impl OpenRun {
         }
     }
 
-    /// Returns `false` if the place does not allow the action. A remark then says why.
-    pub(crate) fn take_action(&mut self, gesture: Verb) -> Result<bool, Obstacle> {
+    /// Adds a step with this verb, if the place or the card allows it. Otherwise returns `false`, and a remark says why.
+    pub(crate) fn take_action(&mut self, verb: Verb) -> Result<bool, Obstacle> {
         let playback = &mut self.playback;
-        let verb = match playback.admit(gesture) {
+        let verb = match playback.admit(verb) {
             Ok(verb) => {
                 self.client_choice
                     .with_client(verb, playback.run(), playback.has_lab_clients())
@@ -238,7 +245,7 @@ impl OpenRun {
             }
         };
 
-        let action = actions::take(verb.clone(), playback, &mut self.history)?;
+        let action = actions::add_step(verb.clone(), playback, &mut self.history)?;
         self.client_choice.follow_action(&verb, playback.run());
         self.teller
             .note_action(playback.playhead.instant_request.take());
@@ -260,7 +267,7 @@ impl OpenRun {
         Ok(true)
     }
 
-    /// A question about another event than the headline's singles that event out, and so does the way to any event.
+    /// Handles an act of *Why?*. If it leads to another event than the headline's, the page shows that event's decision.
     pub(crate) fn ask(&mut self, act: WhyAct) {
         let from = self.playback.timeline().moment();
         let goes_back = matches!(act, WhyAct::Close | WhyAct::Return);

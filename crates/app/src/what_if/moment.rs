@@ -48,7 +48,7 @@ pub(super) fn moment_of(
 /// The time at which something became true that holds at the playhead.
 fn since(session: &Session, holds: &dyn Fn(&Run) -> bool) -> Time {
     let end = session.moment().at;
-    let mut run = session.timeline(|timeline| timeline.last_kept_without(holds));
+    let mut run = session.timeline(|timeline| timeline.last_checkpoint_without(holds));
     run.extend();
 
     while !holds(&run) {

@@ -218,7 +218,7 @@ fn no_solution_of_a_level_solves_another() {
                 for action in &solution {
                     run.run_to(level.run.at.at + action.at.since(Time::ZERO));
                     if level.run.may.allows(verb_name(&action.verb, &[])) {
-                        let _ = run.improvise(action.verb.clone());
+                        let _ = run.add_step(action.verb.clone());
                     }
                 }
                 if achieved_any(&mut run, level.card()) != (level.place == source.place) {

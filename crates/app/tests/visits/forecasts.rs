@@ -460,7 +460,7 @@ fn forecast_comes_true() {
         let mut changed = copy(&session);
         let node = grabbed.into();
         let choice = Verb::Timer { node, lasts };
-        changed.improvise(choice).unwrap();
+        changed.add_step(choice).unwrap();
         let conclusion = session.timers(true).grip.unwrap().conclusion;
         let run = ContinuedRun::new(changed, foreseen.until);
         checked.extend(run.check(&foreseen, conclusion, seed));

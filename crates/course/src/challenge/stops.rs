@@ -80,7 +80,7 @@ pub fn fewest_actions(opening: &Run, card: &Card) -> Option<usize> {
         if run.world().now() < step.at {
             return None;
         }
-        run.improvise(step.verb.clone()).ok()?;
+        run.add_step(step.verb.clone()).ok()?;
         run.run_to(step.at);
     }
     (!solution.is_empty()).then_some(solution.len())

@@ -70,7 +70,7 @@ impl<'a> Director<'a> {
     }
 
     pub(super) fn act(&mut self, verb: Verb) -> Option<()> {
-        self.run.improvise(verb).ok()
+        self.run.add_step(verb).ok()
     }
 
     /// Lets one beat pass.

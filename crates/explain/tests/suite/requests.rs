@@ -43,7 +43,7 @@ impl Lab {
     }
 
     fn act(&mut self, verb: Verb) {
-        self.0.improvise(verb).unwrap();
+        self.0.add_step(verb).unwrap();
         self.wait(0);
     }
 

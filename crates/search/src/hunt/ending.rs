@@ -103,7 +103,7 @@ impl Ending {
             let kind = pick(&mut self.random, &CHANGES);
             if let Some(change) = membership_change(kind, run.world(), &mut self.random) {
                 // A change that the leader refuses is left out.
-                let _ = run.improvise(change);
+                let _ = run.add_step(change);
             }
             wait(run, Span(1 + self.random.below(timeout.0)))
         })
@@ -180,7 +180,7 @@ fn mend(run: &mut BareRun, away: NodeSet) {
 }
 
 fn take(run: &mut BareRun, verb: Verb) {
-    let taken = run.improvise(verb);
+    let taken = run.add_step(verb);
     invariant("the step fits the state of its servers", || taken.is_ok());
 }
 

@@ -23,7 +23,7 @@ pub(super) fn replay(scenario: &Scenario, aim: Aim) -> BareRun {
             *client = renumbered(*client, &mut clients, &mut run);
         }
         // Skips an impossible step.
-        let _ = run.improvise(verb);
+        let _ = run.add_step(verb);
     }
     aim.finish(&mut run);
     run

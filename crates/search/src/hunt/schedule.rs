@@ -182,7 +182,7 @@ impl Schedule {
 
     /// Returns `false` if the step is impossible or not allowed.
     fn take(&mut self, verb: Verb) -> bool {
-        self.aim.allows(&verb) && self.run.improvise(verb).is_ok()
+        self.aim.allows(&verb) && self.run.add_step(verb).is_ok()
     }
 }
 

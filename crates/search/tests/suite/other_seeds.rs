@@ -98,7 +98,7 @@ fn lab_run(seed: u64, presses: &[Press]) -> Scenario {
     let mut run = BareRun::live(Config::fresh(), seed);
     for (millis, press) in presses {
         run.run_to(at_millis(*millis));
-        run.improvise(press(run.world())).expect("it can be done");
+        run.add_step(press(run.world())).expect("it can be done");
     }
     saved(&run)
 }
@@ -186,7 +186,7 @@ fn random_presses_meet_the_same_roles() {
             let longest_pause = [100_000, 1_000_000][random.below(2) as usize];
             run.run_to(run.world().now() + Span(random.below(longest_pause)));
             // The lab offers no button for what cannot be done.
-            let _ = run.improvise(random_press(&mut random, run.world()));
+            let _ = run.add_step(random_press(&mut random, run.world()));
         }
         counted += assert_repeats(&saved(&run), 20).len() as u64;
     }

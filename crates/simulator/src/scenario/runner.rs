@@ -1,14 +1,15 @@
 //! Runs a scenario: takes the steps of its script, simulates the cluster, and checks expectations and safety after
 //! every event.
 //!
-//! The page and the command line use the same [`Runner`]. An act in the page becomes a step of the script.
+//! The page and the command line use the same [`Runner`]. Whatever the user does to the cluster in the page
+//! becomes a step of the script.
 
 pub(crate) mod condition;
 mod expecting;
 mod getters;
 mod goal;
-mod improvising;
 mod observer;
+mod user_steps;
 
 use std::collections::VecDeque;
 use std::ops::Deref;
@@ -42,7 +43,7 @@ struct PendingAction {
     action: Action,
 }
 
-/// A scenario under way, with an [`Observer`] that sees each event. Cloning it is cheap.
+/// A running scenario, with an [`Observer`] that sees each event. Cloning it is cheap.
 ///
 /// It dereferences to its [`RunState`], which has the methods that only read.
 #[derive(Clone, Debug)]
@@ -51,7 +52,7 @@ pub struct Runner<O> {
     observer: O,
 }
 
-/// A run that nothing observes but the checks and the counters. It has the same events as any other, and is faster.
+/// A run without explanations. It has the same events, safety checks and counters as a run with them, and is faster.
 pub type BareRun = Runner<()>;
 
 /// A run at one moment, without its observer: its world, its checks, and its place in the script.
@@ -63,22 +64,25 @@ pub struct RunState {
     tallies: Tallies,
     next_step: usize,
     /// The remaining actions of the last step. They all happen at its time.
-    decided: VecDeque<PendingAction>,
+    pending_actions: VecDeque<PendingAction>,
+    /// The servers that had each role when the last step began.
     roles_of_step: RoleHolders,
+    /// The expectations that are neither met nor expired.
     awaited: Vec<PendingExpectation>,
     goal: Option<Goal>,
     failures: Vec<Failure>,
     /// `true` if one of the failures is a step that could not be done.
     has_impossible_step: bool,
-    /// The last time at which events were due, and the number of those that have happened.
+    /// The time of the last scheduled event, and the number of such events at that time. It orders steps among them.
     instant: (Time, u32),
     /// The number of times that [`Runner::advance`] did something.
     ticks: u64,
+    /// The time of the last tick.
     last_tick: Time,
     /// `true` once the expectations and checks at the end of the scenario are done.
     ended: bool,
     /// `true` if the run continues after the end of the scenario.
-    goes_on: bool,
+    is_extended: bool,
 }
 
 /// The result of [`Runner::advance`].
@@ -120,7 +124,7 @@ impl<O: Observer> Runner<O> {
         Self { state, observer }
     }
 
-    /// A cluster without a script and without an end, for somebody to act on.
+    /// A cluster with an empty script and no end, as in the free lab.
     pub fn live(config: Config, seed: u64) -> Self {
         let mut run = Self::of(Scenario::live(config, seed));
         run.extend();
@@ -160,30 +164,30 @@ impl<O: Observer> Runner<O> {
     pub fn next_time(&mut self) -> Option<Time> {
         let event = self.state.world.next_time();
         let step = self.scenario.steps.get(self.next_step).map(|step| step.at);
-        let decided = self.is_within_step().then(|| self.world.now());
-        let next = decided.into_iter().chain(step).chain(event).min();
+        let pending = self.is_within_step().then(|| self.world.now());
+        let next = pending.into_iter().chain(step).chain(event).min();
         next.filter(|&at| at <= self.until())
     }
 
     fn tick(&mut self) {
         self.state.ticks += 1;
         self.state.last_tick = self.world.now();
-        self.come_to_end();
+        self.finish_if_over();
     }
 
     /// Finishes the scenario once its time has come and nothing is due any more.
-    fn come_to_end(&mut self) {
+    fn finish_if_over(&mut self) {
         let end = self.scenario.until;
         if self.world.now() == end && self.next_time().is_none_or(|next| next > end) {
-            self.judge_end();
+            self.run_final_checks();
         }
     }
 
     fn take_next(&mut self, until: Time) -> Advance {
         if self.world.now() <= until
-            && let Some(decided) = self.state.decided.pop_front()
+            && let Some(pending) = self.state.pending_actions.pop_front()
         {
-            return self.carry_out(decided);
+            return self.carry_out(pending);
         }
         let event = self.state.world.next_time().filter(|&at| at <= until);
         let step = self.scenario.steps.get(self.next_step);
@@ -193,7 +197,7 @@ impl<O: Observer> Runner<O> {
                 self.take_step(step.at)
             }
             (_, Some(event)) => {
-                self.pass_end(event);
+                self.finish_before(event);
                 self.state.take_event(event);
                 self.observe(None);
                 Advance::Event
@@ -220,19 +224,19 @@ impl<O: Observer> Runner<O> {
     pub fn rest_until(&mut self, until: Time) {
         let until = until.min(self.until()).max(self.world.now());
         if until >= self.scenario.until {
-            self.judge_end();
+            self.run_final_checks();
         }
         self.state.pass_to(until);
     }
 
-    /// Finishes the scenario if its end comes before the `next` thing that is due.
-    fn pass_end(&mut self, next: Time) {
+    /// Finishes the scenario if it ends before `next`, the time of the next event or step.
+    fn finish_before(&mut self, next: Time) {
         if next > self.scenario.until {
-            self.judge_end();
+            self.run_final_checks();
         }
     }
 
-    fn judge_end(&mut self) {
+    fn run_final_checks(&mut self) {
         if self.ended {
             return;
         }
@@ -254,7 +258,7 @@ impl<O: Observer> Runner<O> {
 
     /// Lets the run continue after the end of the scenario.
     pub const fn extend(&mut self) {
-        self.state.goes_on = true;
+        self.state.is_extended = true;
     }
 
     /// Acts on the world without adding a step to the script.
@@ -302,7 +306,7 @@ impl<O: Observer> Runner<O> {
         let taken = ..self.next_step;
         assert!(
             self.scenario.steps.get(taken) == scenario.steps.get(taken),
-            "what has been done cannot be undone"
+            "the new script changes a step that was already taken"
         );
         self.state.scenario = scenario;
     }
@@ -318,30 +322,30 @@ impl<O: Observer> Runner<O> {
     }
 
     fn take_step(&mut self, at: Time) -> Advance {
-        self.pass_end(at);
+        self.finish_before(at);
         self.state.begin_step(at);
-        match self.state.decided.pop_front() {
+        match self.state.pending_actions.pop_front() {
             Some(first) => self.carry_out(first),
             None => Advance::Script,
         }
     }
 
-    fn carry_out(&mut self, decided: PendingAction) -> Advance {
+    fn carry_out(&mut self, pending: PendingAction) -> Advance {
         let step = self.next_step - 1;
-        let is_event = decided.action.is_event();
-        match self.act_for(ActionSource::Step(step), decided.action) {
+        let is_event = pending.action.is_event();
+        match self.act_for(ActionSource::Step(step), pending.action) {
             Ok(()) if !is_event => Advance::Script,
             Ok(()) => {
                 if self.scenario.places_clients(&self.scenario.steps[step]) {
                     self.state.world.place_clients();
                 }
-                if decided.line == Step::NO_LINE {
+                if pending.line == Step::NO_LINE {
                     self.observer.after_user_action(&self.state);
                 }
                 Advance::Event
             }
             Err(error) => {
-                self.state.fail_step(decided.line, error.to_string());
+                self.state.fail_step(pending.line, error.to_string());
                 Advance::Script
             }
         }
@@ -364,7 +368,7 @@ impl RunState {
             world,
             scenario,
             next_step: 0,
-            decided: VecDeque::new(),
+            pending_actions: VecDeque::new(),
             roles_of_step: RoleHolders::default(),
             awaited: Vec::new(),
             goal: None,
@@ -374,11 +378,11 @@ impl RunState {
             ticks: 0,
             last_tick: Time::ZERO,
             ended: false,
-            goes_on: false,
+            is_extended: false,
         }
     }
 
-    /// A copy that goes on without the observer.
+    /// A copy of the run without the observer.
     pub fn bare(&self) -> BareRun {
         Runner {
             state: self.clone(),
@@ -387,7 +391,7 @@ impl RunState {
     }
 
     fn until(&self) -> Time {
-        if self.goes_on {
+        if self.is_extended {
             Time(u64::MAX)
         } else {
             self.scenario.until
@@ -396,11 +400,11 @@ impl RunState {
 
     /// `true` if the step comes before the next event, which is due at `event`.
     fn comes_before(&self, step: &Step, event: Time) -> bool {
-        step.at < event || step.at == event && self.taken_at(event) >= step.after_events
+        step.at < event || step.at == event && self.events_taken_at(event) >= step.after_events
     }
 
     /// The number of events that have happened among those due at `at`.
-    fn taken_at(&self, at: Time) -> u32 {
+    fn events_taken_at(&self, at: Time) -> u32 {
         let (instant, taken) = self.instant;
         if instant == at { taken } else { 0 }
     }
@@ -414,40 +418,40 @@ impl RunState {
     fn take_event(&mut self, at: Time) {
         self.expire(at);
         self.world.step();
-        self.instant = (at, self.taken_at(at) + 1);
+        self.instant = (at, self.events_taken_at(at) + 1);
     }
 
     /// Checks the next step if it is an expectation, and otherwise queues its actions.
     fn begin_step(&mut self, at: Time) {
         self.pass_to(at);
         let scenario = self.scenario.clone();
-        let place = self.next_step;
+        let index = self.next_step;
         self.next_step += 1;
 
-        let step = &scenario.steps[place];
+        let step = &scenario.steps[index];
         if let Verb::Expect(expectation) = &step.verb {
-            self.expect(place, expectation);
+            self.expect(index, expectation);
         } else {
-            self.decide(step);
+            self.queue_actions(step);
         }
     }
 
     /// Chooses the nodes that the step applies to, and queues its actions.
-    fn decide(&mut self, step: &Step) {
+    fn queue_actions(&mut self, step: &Step) {
         self.roles_of_step = RoleHolders::of(&self.world);
         let line = step.line;
         match step.verb.actions(&self.world) {
             Ok(actions) => {
-                let decided = actions
+                let pending = actions
                     .into_iter()
                     .map(|action| PendingAction { line, action });
-                self.decided.extend(decided);
+                self.pending_actions.extend(pending);
             }
             Err(obstacle) => self.fail_step(line, obstacle.to_string()),
         }
     }
 
-    /// Checks and counts what has just happened.
+    /// Shows the last event to the safety checks, the counters, the pending expectations and the goal of a task.
     fn check_event(&mut self) {
         self.monitor.observe(&self.world);
         self.monitor.observe_committed(&self.world);

@@ -160,6 +160,7 @@ impl Scenario {
     }
 }
 
+/// One item of a script: a [`Verb`] and the time at which it happens.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Step {
     pub at: Time,

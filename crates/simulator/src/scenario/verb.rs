@@ -16,7 +16,7 @@ use crate::sim::{
     Server, World,
 };
 
-/// An act of a script or a user. It names nodes by words such as "leader", which become nodes when the step is taken.
+/// What a [`Step`](super::Step) does to the cluster. It names nodes by words such as "leader", which become nodes when the step is taken.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Verb {
     Operation {

@@ -15,7 +15,7 @@ use crate::sim::obstacle::Obstacle;
 /// The end of a load or of chaos that runs until it is stopped.
 pub const ENDLESS: Time = Time(u64::MAX);
 
-/// An action in its final form: a scenario says "the leader", an action names the node.
+/// One change to the world. A [`Verb`](crate::scenario::Verb) may say "the leader", but an action names the node.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Action {
     /// The node stops and loses its memory; the disk keeps its content.
@@ -32,7 +32,7 @@ pub enum Action {
     Transfer(NodeId),
     /// The leader changes the members of the cluster. Nodes that do not exist yet are created.
     ChangeMembers(MembershipChange),
-    /// The same for a given leader, which may have been deposed without knowing it.
+    /// A given leader changes the members, although it may have been deposed without knowing it.
     ChangeMembersOf {
         leader: NodeId,
         change: MembershipChange,
@@ -103,6 +103,7 @@ pub enum Action {
     },
     /// Sends the open write with this number to the leader, in the same session.
     Retry(u64),
+    /// `true` lets clients retry an open write by themselves.
     AutoRetry(bool),
     /// `true` keeps all servers from starting an election by themselves.
     ManualTimeouts(bool),
@@ -135,7 +136,7 @@ impl Action {
 }
 
 impl World {
-    /// Takes an action, as an event of its own if it is one.
+    /// Carries out an action now. Each action but [`Action::PlaceClient`] is an event of its own.
     ///
     /// # Errors
     /// If the action is impossible now; the world then stays as it was.
@@ -146,7 +147,7 @@ impl World {
             return Ok(());
         }
 
-        // `next_time` does this, too: an earlier call of it must make no difference.
+        // `next_time` also skips these events, and a run must not depend on whether somebody has called it.
         self.skip_to_next_event();
         self.begin_event(self.now, EventId::default());
         self.run_action(action);
@@ -159,7 +160,7 @@ impl World {
             Action::Crash(id) => _ = self.crash_server(id),
             Action::Unplug(id) => self.unplug(id),
             Action::Request { operation, node } => self.request(operation, node),
-            Action::RequestBeside { beside, operation } => self.press(beside, operation),
+            Action::RequestBeside { beside, operation } => self.request_beside(beside, operation),
             Action::LoseReply(beside) => self.lose_next_reply(beside),
             Action::PlaceClient(beside) => self.place_client(beside),
             Action::Timer { node, lasts } => self.choose_timeout(node, lasts),

@@ -300,7 +300,7 @@ impl Network {
     }
 
     /// Returns a message that a cut link loses at once.
-    pub(super) fn stillborn(
+    pub(super) fn undeliverable(
         &mut self,
         message: Message<SharedCommand>,
         now: Time,

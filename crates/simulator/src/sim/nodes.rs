@@ -84,7 +84,7 @@ impl World {
 
 /// Starting, crashing and resuming.
 impl World {
-    /// Returns `false` if the server was up.
+    /// Starts a node from the server's disk. Returns `false` if the server was already up.
     pub(super) fn start_server(&mut self, id: NodeId, commit: LogIndex) -> bool {
         let configuration = self.first_configuration(id);
         let now = self.now;
@@ -97,7 +97,7 @@ impl World {
         started
     }
 
-    /// The state that a crash of this server would take now, because its disk lacks it.
+    /// The state that this server would lose in a crash now, because it is not on its disk yet.
     pub fn unwritten(&self, id: NodeId) -> Unwritten {
         let writing = self
             .server(id)
@@ -109,7 +109,7 @@ impl World {
         server.lost_in_crash
     }
 
-    /// Returns `false` if the server was down.
+    /// Stops a server, which loses its memory and its connections. Returns `false` if it was already down.
     pub(super) fn crash_server(&mut self, id: NodeId) -> bool {
         let disk_config = self.config.disk.changed(self.servers[id].own_settings);
         let server = &mut self.servers[id];
@@ -126,7 +126,7 @@ impl World {
         server.held_writes.clear();
         self.emit(Happening::Crashed(id));
 
-        // Deal with the events that a pause has held back.
+        // The messages that waited for a paused server are lost with it.
         for event in held {
             match event.trigger {
                 _ if event.at > self.now => self.put_back(event),
@@ -207,7 +207,7 @@ impl World {
         }
     }
 
-    /// Queues events again that a paused server or a hanging disk kept: for now, or for their own
+    /// Queues events again that a paused server or a hanging disk held back: for now, or for their own
     /// time if that is later.
     pub(super) fn queue_again(&mut self, held: Vec<QueuedEvent>) {
         for event in held {
@@ -316,7 +316,7 @@ impl World {
                 }
             }
             Effect::Persist(_) | Effect::SaveState { .. } => {
-                unreachable!("the node hears of these")
+                unreachable!("`carry_out` handles these effects")
             }
         }
     }
@@ -324,7 +324,7 @@ impl World {
     fn send(&mut self, message: Message<SharedCommand>) {
         let Message { from, to, .. } = message;
         if !self.network.carries(from, to) {
-            let flight = self.network.stillborn(message, self.now, self.event());
+            let flight = self.network.undeliverable(message, self.now, self.event());
             self.emit(Happening::Sent(flight.head()));
             return self.lose(flight, LossCause::Cut);
         }

@@ -44,16 +44,20 @@ pub struct World {
     pub(super) now: Time,
     /// The time of the last event.
     last_event: Time,
+    /// The number of the current event.
     event: EventId,
+    /// The earlier event that scheduled the current one.
     cause: EventId,
     pub(super) queue: Queue,
-    /// `true` if the head of the queue has been checked since the last event.
+    /// `true` once the first event in the queue is known to be neither outdated nor held back.
     next_is_checked: bool,
     pub(super) servers: Servers,
     pub(super) network: Network,
+    /// The groups of the current partition. Empty without one.
     pub(super) groups: Vec<NodeSet>,
     pub(super) clients: Clients,
     pub(super) appends: Appends,
+    /// The requests and replies on their way between clients, proxy and servers.
     pub(super) legs: Legs,
     pub(super) proxy: Proxy,
     pub(super) requests: Requests,
@@ -61,16 +65,19 @@ pub struct World {
     /// `true` while only leaders have an election timer, for their quorum check.
     pub(super) manual_timeouts: bool,
     pub(super) loads: Vec<Load>,
+    /// Present while random faults are on.
     pub(super) chaos: Option<Chaos>,
-    /// Number of times that chaos began.
+    /// The number of times that random faults were switched on.
     pub(super) chaos_count: u64,
     /// Present if the world replays a recording of a real cluster.
     pub(super) replay: Option<Box<Replay>>,
+    /// The facts about the last event.
     happenings: Vec<Happening>,
     /// Messages lost in the last event.
     pub(super) lost: Vec<Flight>,
-    /// Legs that ended in the last event.
+    /// The requests and replies that arrived or were lost in the last event.
     pub(super) ended_legs: Vec<Leg>,
+    /// A hash of all events so far. Equal runs have equal digests.
     pub(super) digest: Digest,
     /// `true` if the digest takes only the time of an event, and none of its happenings.
     pub(crate) has_coarse_digest: bool,
@@ -207,6 +214,7 @@ impl World {
         }
     }
 
+    /// Records a fact about the current event.
     pub(super) fn emit(&mut self, happening: Happening) {
         self.happenings.push(happening);
     }
@@ -217,8 +225,7 @@ impl World {
     }
 
     /// Removes events from the head of the queue that will not happen: those that are out of date,
-    /// and those that a paused server or a hanging disk keeps. Time has not reached these events
-    /// yet.
+    /// and those that a paused server or a hanging disk holds back. The clock does not move.
     pub(super) fn skip_to_next_event(&mut self) {
         while !self.next_is_checked
             && let Some(&event) = self.queue.peek()
@@ -230,11 +237,12 @@ impl World {
         }
     }
 
+    /// Returns `false` for an outdated event, and for one that it hands to a paused server or a hanging disk.
     fn will_happen(&mut self, event: QueuedEvent) -> bool {
         match event.trigger {
             Trigger::Flight { slot, id } => self.flight_will_happen(slot, id, event),
             Trigger::Leg(id) => match self.legs.to_node(id) {
-                Some(node) => !self.keep_if_paused(node, event),
+                Some(node) => !self.hold_if_paused(node, event),
                 None => self.legs.contains(id),
             },
             Trigger::Election(node) => self.timer_will_happen(node, event, true),
@@ -243,8 +251,8 @@ impl World {
                 let server = &self.servers[node];
                 server.is_up()
                     && server.starts == starts
-                    && !self.keep_if_paused(node, event)
-                    && !self.keep_if_disk_hangs(node, event)
+                    && !self.hold_if_paused(node, event)
+                    && !self.hold_if_disk_hangs(node, event)
             }
             Trigger::AnswerTimeout { operation, attempt }
             | Trigger::ProxyRetry { operation, attempt } => self.is_waited_for(operation, attempt),
@@ -265,7 +273,7 @@ impl World {
         }
 
         let is_lost = flight.dies.is_some();
-        if is_lost || !self.keep_if_paused(flight.message.to, event) {
+        if is_lost || !self.hold_if_paused(flight.message.to, event) {
             return true;
         }
         if let Some(flight) = self.network.flight_mut(slot, id) {
@@ -274,8 +282,8 @@ impl World {
         false
     }
 
-    /// Keeps an event if its server is paused. Returns `true` if so.
-    fn keep_if_paused(&mut self, node: NodeId, event: QueuedEvent) -> bool {
+    /// If the server is paused, stores the event until it resumes, and returns `true`.
+    fn hold_if_paused(&mut self, node: NodeId, event: QueuedEvent) -> bool {
         let server = &mut self.servers[node];
         if server.paused {
             server.held_events.push(event);
@@ -283,8 +291,8 @@ impl World {
         server.paused
     }
 
-    /// Keeps a write if its disk hangs. Returns `true` if so.
-    fn keep_if_disk_hangs(&mut self, node: NodeId, event: QueuedEvent) -> bool {
+    /// If the server's disk hangs, stores the write until the disk recovers, and returns `true`.
+    fn hold_if_disk_hangs(&mut self, node: NodeId, event: QueuedEvent) -> bool {
         let server = &mut self.servers[node];
         let hangs = server.disk_hangs();
         if hangs {

@@ -51,7 +51,7 @@ impl ClientLab {
     }
 
     fn act(&mut self, verb: Verb) {
-        self.run.improvise(verb).unwrap();
+        self.run.add_step(verb).unwrap();
         self.wait(0);
     }
 

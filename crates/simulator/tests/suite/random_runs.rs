@@ -269,7 +269,7 @@ fn save_write(mut run: Run, step: &str) -> Option<Vec<NodeId>> {
     let until = run.world().now() + PATIENCE;
     while run.world().now() < until {
         let number = run.world().operations().len() as u64 + 1;
-        run.improvise(verb_of(step)).expect("a client can write");
+        run.add_step(verb_of(step)).expect("a client can write");
         let is_open = |world: &World| world.operation(number).unwrap().outcome == Outcome::Pending;
         let gives_up = until.min(run.world().now() + longest_wait);
         while is_open(run.world()) && run.world().now() < gives_up {

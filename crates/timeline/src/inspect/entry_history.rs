@@ -80,7 +80,7 @@ impl EntryHistory {
         (index, term): (LogIndex, Term),
         contents: Option<&Entry<SharedCommand>>,
     ) -> Self {
-        let run = timeline.last_kept_without(&|run| {
+        let run = timeline.last_checkpoint_without(&|run| {
             let mut servers = run.world().servers().iter();
             servers
                 .any(|server| entry::stages(server, run.witness(), (index, term), contents)[STORED])
@@ -129,7 +129,7 @@ impl EntryHistory {
                 return true;
             }
             if tick >= self.next_checkpoint {
-                let kept = timeline.kept_after(tick);
+                let kept = timeline.checkpoint_after(tick);
                 self.next_checkpoint = kept.map_or(end, |kept| kept.ticks().min(end));
                 if let Some(kept) = kept.filter(|kept| kept.ticks() <= end)
                     && !self.has_news(kept)

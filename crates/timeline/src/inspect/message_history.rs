@@ -38,7 +38,7 @@ impl MessageHistory {
         Self {
             branch: timeline.branch().id(),
             id,
-            run: timeline.last_kept_without(&|run| run.world().messages_sent() >= id),
+            run: timeline.last_checkpoint_without(&|run| run.world().messages_sent() >= id),
             sent: None,
             ended: None,
             search: None,

@@ -198,7 +198,7 @@ impl RpcSearch {
     pub(super) fn new(timeline: &Timeline, message: &Flight) -> Self {
         let alone = Tracked::new(message, timeline.run().world()).after(0);
         let rpc = Rpc::of_one(alone, MissingMessage::Searching);
-        let run = timeline.last_kept_without(&|run| {
+        let run = timeline.last_checkpoint_without(&|run| {
             run.world().events() >= message.cause().0 || may_owe_replies(run.world(), rpc.receiver)
         });
         let mut search = Self {

@@ -438,7 +438,7 @@ fn recorded_run_refuses_actions() {
     let error = run.act(Action::Crash(node)).expect_err("it is refused");
     assert_eq!(error.to_string(), refused);
     let verb = Verb::Crash(Selector::from(node));
-    assert_eq!(run.improvise(verb.clone()), Err(refused.into()));
+    assert_eq!(run.add_step(verb.clone()), Err(refused.into()));
     assert_eq!(Timeline::new(run.clone()).act(verb), Err(refused.into()));
     assert_eq!(run.world().digest(), digest);
     assert!(run.scenario().steps.is_empty());

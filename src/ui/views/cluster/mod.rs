@@ -49,9 +49,9 @@ pub(crate) struct StageProps {
     pub has_menus: bool,
     /// `true` in the lab of a phone. The menu of a server then has a fold, and only a second tap opens the details of a client.
     pub has_phone_frame: bool,
-    /// The message that stands in the table of logs.
+    /// The number of the message that the table of logs shows.
     pub message_in_table: Option<u64>,
-    /// A cut while the user chooses it.
+    /// The partition or the link that the user is choosing to cut.
     pub draft: Option<Grouping>,
     pub on_draft: Callback<Grouping>,
 }
@@ -93,7 +93,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     use_frames_while(open.is_some(), on_frame);
 
     let on_press = use_callback((props.clone(), open.setter()), |pressed, (props, open)| {
-        open.set(press(props, pressed));
+        open.set(handle_press(props, pressed));
     });
     let menu = open
         .as_ref()
@@ -210,8 +210,8 @@ fn deselect_message(props: &StageProps, subject: &MenuSubject) -> Callback<()> {
     })
 }
 
-/// Acts on a press, and returns the menu that it opens.
-fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
+/// Turns a press into an act, a selection or a change of the drafted partition. Returns the menu that it opens, if any.
+fn handle_press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
     let select = |selection| props.on_select.emit(Some(selection));
     // The user cannot change a run that is only for watching, so a press selects.
     let is_watched = props.menus.session.run().is_watched;

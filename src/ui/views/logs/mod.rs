@@ -132,7 +132,7 @@ pub(crate) struct LogsProps {
     pub(crate) is_playing: bool,
     pub(crate) is_at_turning_point: bool,
     /// Changes with every jump in time, after which nothing fades in.
-    pub(crate) take: ByAddress<()>,
+    pub(crate) jump_id: ByAddress<()>,
     pub(crate) suspects: Suspects,
     pub(crate) selected: Option<Selection>,
     pub(crate) on_select: Callback<Option<Selection>>,
@@ -174,7 +174,7 @@ impl LogsProps {
 pub(crate) fn Logs(props: &LogsProps) -> Html {
     let texts = LogsTexts::new(use_lang());
     // An entry that merely comes into view must not fade in.
-    let ends = use_memo(props.take.clone(), |_| RefCell::new(Vec::new()));
+    let ends = use_memo(props.jump_id.clone(), |_| RefCell::new(Vec::new()));
     let logs = ServerLogs {
         added: use_context::<AddedColumn>(),
         props: props.clone(),
@@ -429,7 +429,7 @@ impl ServerLogs {
 
         TablePlay {
             is_playing: props.is_playing,
-            take: Some(props.take.clone()),
+            jump_id: Some(props.jump_id.clone()),
             turning_point,
         }
     }

@@ -1,9 +1,9 @@
-//! The stage: the picture of the cluster. It shows who talks: a river parts servers that no message
-//! connects, and the colour is the term. The table of logs beside it shows what is stored.
+//! The stage: the picture of the cluster. It shows the servers on a ring, and the messages between them. A partition
+//! is drawn as a river, and each term has a colour. The table of logs beside it shows what is stored.
 //!
 //! In each frame the session makes a `Scene`. The `player` compares it with the last scene to start
 //! `motion`s, and `frame` draws it on one canvas, at the places of the `layout`. Transparent buttons
-//! over the canvas serve hands, keys and screen readers.
+//! over the canvas take the input of pointers, keyboards and screen readers.
 
 mod cast;
 mod client_card;
@@ -88,10 +88,11 @@ use crate::ui::widgets::popover::Dropdown;
 use crate::ui::widgets::text::{Decimal, Lang, use_lang};
 use crate::ui::widgets::theme::{use_reduced_motion, use_theme};
 
-/// With reduced motion, a running cluster is a series of still pictures of so many seconds each.
+/// With reduced motion, a running cluster is a series of still pictures. Each lasts this many seconds.
 const STILL_SECONDS: f64 = 0.5;
 
-/// Points are in pixels from the stage's corner.
+/// A click, tap or key on the stage, with the part of the picture that it hit. Points are in pixels from the stage's top left
+/// corner.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Press {
     Server(NodeId),
@@ -113,7 +114,7 @@ pub(crate) enum Press {
     Region(RegionName, Point),
     /// The line between two regions.
     Line(RegionName, RegionName, Point),
-    /// A press on nothing in particular.
+    /// The background.
     Ground,
 }
 
@@ -121,7 +122,7 @@ pub(crate) enum Press {
 pub(crate) struct StageCanvasProps {
     pub session: Session,
     pub selected: Option<Selection>,
-    /// These servers get a ring.
+    /// The servers that answer a lesson's question. They are circled.
     pub answers: NodeSet,
     /// The groups of a partition while the reader chooses them. Servers can then be dragged.
     pub draft: Option<Vec<NodeSet>>,
@@ -136,7 +137,7 @@ pub(crate) struct StageCanvasProps {
     /// `true` in the lab of a phone. The first press on a client then only chooses it, and the second opens its card.
     #[prop_or_default]
     pub has_phone_frame: bool,
-    /// The message that stands in the table of logs.
+    /// The number of the message that the table of logs shows.
     #[prop_or_default]
     pub message_in_table: Option<u64>,
     pub on_press: Callback<Press>,
@@ -148,7 +149,7 @@ impl StageCanvasProps {
     }
 }
 
-/// Fills the nearest positioned element around it.
+/// Draws the session's scene in every frame, and reports presses. It fills the nearest positioned element around it.
 #[component]
 pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     let root = use_node_ref();

@@ -370,7 +370,7 @@ step = [
         while before.now < 700_000.0 {
             session.act(Act::NextEvent).unwrap();
             let (scene, mut motions) = (session.scene(Some(&before)), Motions::default());
-            assert!(scene.take == before.take, "a step is no jump");
+            assert!(scene.jump_id == before.jump_id, "a step is no jump");
             motions.follow(&before, &scene);
             seen.extend(motions.iter().map(|(mover, ..)| mover));
             before = scene;
@@ -385,6 +385,6 @@ step = [
         let is_counted = |mover: &Mover| matches!(*mover, Mover::Counted(by, _) if by == leader);
         assert!(seen[..firsts[1].unwrap()].iter().any(is_counted));
         session.act(Act::PreviousEvent).unwrap();
-        assert!(session.scene(None).take != before.take);
+        assert!(session.scene(None).jump_id != before.jump_id);
     }
 }

@@ -195,7 +195,7 @@ impl StagePlayer {
         });
         let has_jumped = before
             .as_ref()
-            .is_none_or(|before| before.scene.take != scene.take);
+            .is_none_or(|before| before.scene.jump_id != scene.jump_id);
 
         self.motions.advance(seconds);
         if has_jumped {

@@ -162,7 +162,7 @@ fn network(context: &RunContext) -> Html {
     let view = &context.view;
     html! {
         <Network selected={context.selected.and_then(Selection::message)} on_select={&context.on_select}
-            nodes={view.nodes.clone()} cuts={view.cuts.clone()} intermittent={view.intermittent.clone()} own={view.own.clone()}
+            nodes={view.nodes.clone()} cuts={view.cuts.clone()} intermittent={view.intermittent.clone()} own={view.link_conditions.clone()}
             network={context.run.network} regions={context.run.config.regions.clone()}
             playing={context.run.playing} session={context.session.clone()} at={(context.still.0, view.events)} />
     }
@@ -180,7 +180,7 @@ fn inspector(context: &RunContext) -> Html {
     html! {
         <div class="inspecting column-fills">
             <Inspector session={context.session.clone()} still={context.still} running={context.run.playing}
-                found={context.session.found()} selected={context.selected} on_select={&context.on_select} />
+                found={context.session.inspection_revision()} selected={context.selected} on_select={&context.on_select} />
             { actions.unwrap_or_default() }
         </div>
     }

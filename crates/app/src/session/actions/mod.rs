@@ -19,17 +19,17 @@ use crate::session::playback::Playback;
 use crate::session::playback::presentation::{Presenting, Turn};
 use crate::session::view::Remark;
 
-/// An action that is in the script now. One in the past has started a branch.
+/// The result of [`add_step`]. If the playhead was in the past, the step has started a branch.
 pub(crate) struct ScriptedAction {
     name: EventLine,
-    /// The branch that was shown before it.
+    /// The branch that was shown before the step.
     before: BranchId,
     /// The number of the user's actions that came later on that branch.
     later_actions: usize,
 }
 
 impl ScriptedAction {
-    /// Says what has become of the branch before the action. A place without branches discards it.
+    /// If the step has started a branch, tells the user so. A place that offers no branches discards the old one instead.
     pub(crate) fn leave_old_branch(self, playback: &mut Playback) -> Result<(), Obstacle> {
         if playback.playhead.branch() == self.before {
             return Ok(());
@@ -48,8 +48,8 @@ impl ScriptedAction {
     }
 }
 
-/// Adds the action to the script at the playhead.
-pub(crate) fn take(
+/// Adds a step to the script at the playhead, and clears what *Redo* could restore.
+pub(crate) fn add_step(
     verb: Verb,
     playback: &mut Playback,
     history: &mut UndoHistory,
@@ -63,7 +63,7 @@ pub(crate) fn take(
     };
 
     playback.reach_to_last_stops();
-    playback.playhead.act(verb)?;
+    playback.playhead.add_step(verb)?;
     playback.player.pace.reset();
     playback.set_guest(false);
     history.forget_undone();
@@ -79,7 +79,8 @@ pub(crate) fn needs_time(playback: &Playback, history: &UndoHistory) -> bool {
         && undoable(playback, history).is_ok()
 }
 
-/// A goal counts only after the moment at which its task opens. Homework is left as the student has made it.
+/// `true` if a paused task's goal holds, and one more event would make it count: a goal counts only after the moment at
+/// which its task opens. Always `false` in homework, which stays as the student has made it.
 pub(crate) fn lacks_only_an_event(playback: &Playback, history: &UndoHistory) -> bool {
     let run = playback.run();
     needs_time(playback, history)
@@ -135,7 +136,7 @@ pub(crate) fn present(
     }
 }
 
-/// Returns the act that began the branch, or `None` for the first branch.
+/// Describes the step that began the branch, or `None` for the first branch.
 pub(crate) fn branch_name(branch: &Branch) -> Option<EventLine> {
     Some(EventLine::of_act(&branch.act()?.verb))
 }

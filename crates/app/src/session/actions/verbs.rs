@@ -39,7 +39,7 @@ pub(crate) fn add_server(world: &World) -> Result<Verb, Obstacle> {
     Ok(Verb::Add(next.into()))
 }
 
-/// Aims `verb` at the message `id`.
+/// Makes `verb` apply only to the message `id`.
 pub(crate) fn to_message(id: u64, mut verb: Verb, world: &World) -> Result<Verb, Obstacle> {
     if let Target::Messages(messages) = verb.target() {
         *messages = in_flight(id, world)?;
@@ -47,7 +47,7 @@ pub(crate) fn to_message(id: u64, mut verb: Verb, world: &World) -> Result<Verb,
     Ok(verb)
 }
 
-/// Names a message as a scenario file does: by kind, link and position among its like.
+/// Names a message as a scenario file does: by kind, link and position among the messages of that kind on that link.
 fn in_flight(id: u64, world: &World) -> Result<InFlight, Obstacle> {
     let flight = world.flights().find(|flight| flight.id() == id);
     let message = flight.ok_or(Obstacle::MessageGone)?.message();

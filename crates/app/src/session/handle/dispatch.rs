@@ -1,4 +1,5 @@
-//! Hands each act and each frame to the shown run, and replaces that run by others.
+//! The state behind a [`Session`](super::Session). It passes each act and each frame to the shown run, and replaces that run
+//! when the user opens another.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -32,22 +33,25 @@ use crate::session::view::{Remark, UndoTarget};
 use crate::session::viewpoint::vitals;
 use crate::settings::{ClusterSettings, StartingPoint, is_setting, prepared_settings};
 
-/// The share of a frame for the strip of a grabbed timer.
+/// The time that a frame may spend on predicting who wins for each length of a dragged timer.
 const STRIP_MILLIS: f64 = 8.0;
 
 pub(crate) struct SessionState {
     /// The place's controls for each run that it opens. A card brings its own.
     pub(crate) controls: Controls,
     pub(crate) shown: OpenRun,
+    /// The earlier runs, to which *Undo* can return.
     pub(crate) runs: RunHistory,
     /// The last run of the user's own that another one has replaced, until the app has stored it.
     pub(crate) replaced: Option<SharedRun>,
+    /// The second run of a comparison. It follows the playhead of the shown run.
     pub(crate) twin: Option<Twin>,
     pub(crate) lecturing: Lecturing,
     pub(crate) renders: RenderSchedule,
+    /// Pauses a run that nobody has looked at for a long time.
     pub(crate) idle: IdleWatch,
     /// Acts that arrived during a long jump. They apply at its destination.
-    waiting: VecDeque<Act>,
+    deferred_acts: VecDeque<Act>,
 }
 
 impl SessionState {
@@ -62,7 +66,7 @@ impl SessionState {
             lecturing: Lecturing::default(),
             renders: RenderSchedule::default(),
             idle: IdleWatch::default(),
-            waiting: VecDeque::new(),
+            deferred_acts: VecDeque::new(),
         };
         state.shown.play();
         state.renders.is_touched = true;
@@ -73,6 +77,7 @@ impl SessionState {
         self.shown.playback.playhead.clock
     }
 
+    /// Applies the act now, or defers it if it must start where an unfinished jump ends.
     pub(crate) fn act(&mut self, act: Act) -> Result<(), Obstacle> {
         self.shown.deliver_request();
         if !matches!(
@@ -85,11 +90,11 @@ impl SessionState {
             }
         }
 
-        // A timeline refuses actions on its way to another branch. On a slow machine, a quick click would be lost.
-        // A message belongs to the moment that the user sees, and its number may name another one on that branch.
+        // A timeline refuses steps while it jumps to another branch, so a quick click after *Undo* would be lost. Finish
+        // the jump first, unless the act names a message: on that branch, its number may belong to another one.
         let can_wait = act.kind() == ActKind::Action && !matches!(act, Act::DoToMessage(..));
         if can_wait && self.shown.playback.playhead.is_in_undo_or_redo() {
-            self.arrive();
+            self.finish_jump();
         }
 
         let starts_at_playhead = match act.kind() {
@@ -101,13 +106,13 @@ impl SessionState {
             | ActKind::Preference
             | ActKind::Other => false,
         };
-        if starts_at_playhead && self.under_way().is_some() {
+        if starts_at_playhead && self.jump_progress().is_some() {
             self.shown.playback.player.halt();
-            self.waiting.push_back(act);
+            self.deferred_acts.push_back(act);
             return Ok(());
         }
         if !matches!(act, Act::Halt | Act::Speed(_) | Act::Present(_)) {
-            self.waiting.clear();
+            self.deferred_acts.clear();
         }
 
         self.apply(act)?;
@@ -115,11 +120,12 @@ impl SessionState {
         Ok(())
     }
 
+    /// Ends what the act interrupts, such as a playing *Step*, and then dispatches it.
     fn apply(&mut self, act: Act) -> Result<(), Obstacle> {
         let was_left_alone =
             self.shown.playback.take_remark().as_deref() == Some(&Remark::LeftAlone);
         if was_left_alone && act.kind() == ActKind::Action {
-            // The user never paused, and expects to see the effect.
+            // The page paused the idle run by itself, so the user expects the action to play.
             self.shown.play();
         }
 
@@ -176,7 +182,7 @@ impl SessionState {
         match (act.kind(), act) {
             (ActKind::Preference, _) => {}
             (_, Act::Why(_) | Act::Halt | Act::Decide(DecisionAct::Show(_))) => {}
-            // It returns once it has its verb.
+            // `dispatch` returns from the past moment after it has chosen the verb there.
             (_, Act::Click(_)) => {}
             // The message is in flight only at the shown moment.
             (_, Act::DoToMessage(..)) => asking.stay(),
@@ -237,7 +243,7 @@ impl SessionState {
                     .playback
                     .card()
                     .map(|card| if card.is_caption { 0.5 } else { 1.0 });
-                self.arrive();
+                self.finish_jump();
                 self.shown.play_until(at, share);
             }
             Act::Demonstrate(at) => self.shown.play_until(at, Some(1.0)),
@@ -284,32 +290,32 @@ impl SessionState {
             }
 
             Act::NewRun { config, seed } => {
-                self.put(self.open_run(Run::live(*config, seed)), false);
+                self.show_run(self.open_run(Run::live(*config, seed)), false);
                 self.shown.play();
             }
             Act::StartWith(settings) => self.start_with(*settings),
-            Act::Open(script) => self.put(
+            Act::Open(script) => self.show_run(
                 self.open_run(Run::new(Arc::new((*script).clone()), script.seed)),
                 false,
             ),
             Act::OpenTrace(recorded) => self.open_trace(recorded),
-            Act::OpenLink(shared) => self.put(self.open_link(&shared)?, false),
+            Act::OpenLink(shared) => self.show_run(self.open_link(&shared)?, false),
             Act::Card(card) => self.show_card(&card),
             Act::LastRun => self.move_to_run(RunMove::Back(1))?,
         }
         Ok(())
     }
 
-    fn take_action(&mut self, gesture: Verb) -> Result<(), Obstacle> {
+    fn take_action(&mut self, verb: Verb) -> Result<(), Obstacle> {
         // At the very start, a prepared setting would come after the user's, and overrule it.
-        if is_setting(&gesture) {
+        if is_setting(&verb) {
             let run = self.shown.playback.run();
             for _ in run.steps_taken()..prepared_settings(run.script()) {
                 self.shown.playback.playhead.take_event();
             }
         }
 
-        if self.shown.take_action(gesture)? {
+        if self.shown.take_action(verb)? {
             self.runs.end_redo();
         }
         Ok(())
@@ -340,19 +346,19 @@ impl SessionState {
         taken
     }
 
-    /// The second step of a change waits for the jump of the first.
+    /// A change of the settings can have several steps. Each is undone after the jump for the one before has ended.
     fn undo(&mut self) {
         let is_change = self.undo_target() == Some(UndoTarget::Change);
         let is_done = undo::undo(&mut self.shown.playback, &mut self.shown.history);
         if !is_done || is_change && self.shown.history.is_within_change() {
-            self.waiting.push_front(Act::Undo);
+            self.deferred_acts.push_front(Act::Undo);
         }
     }
 
     fn redo(&mut self) {
         undo::redo(&mut self.shown.playback, &mut self.shown.history);
         if self.shown.history.is_within_change() {
-            self.waiting.push_front(Act::Redo);
+            self.deferred_acts.push_front(Act::Redo);
         }
     }
 
@@ -447,7 +453,8 @@ impl SessionState {
         self.presents_stops() && !self.has_left_prepared_run() && !self.shown.deciding.asks()
     }
 
-    /// Makes a move to a prepared stop. If it leaves an experiment behind, a remark says so.
+    /// Calls `go`, which moves to a stop of the presentation. If that leaves the lecturer's unprepared actions behind, a
+    /// remark says so.
     fn return_to_stops(
         &mut self,
         go: impl FnOnce(&mut Self) -> Result<(), Obstacle>,
@@ -455,13 +462,14 @@ impl SessionState {
         let had_left = self.has_left_prepared_run();
         go(self)?;
 
-        let is_back = self.under_way().is_some() || !self.has_left_prepared_run();
+        let is_back = self.jump_progress().is_some() || !self.has_left_prepared_run();
         if had_left && is_back {
             self.shown.playback.say(Remark::BackInPreparedRun);
         }
         Ok(())
     }
 
+    /// Goes to the next or the previous stop of the presentation, or to the adjacent run of its lecture.
     fn turn(&mut self, back: bool) -> Result<(), Obstacle> {
         let presenting = &self.shown.playback.presenting;
         let turn = match self.shown.playback.player.cue().and_then(|cue| cue.stop) {
@@ -485,29 +493,29 @@ impl SessionState {
 
 /// The work of each frame.
 impl SessionState {
-    /// `Some` during a long jump of the run or its twin; inside, the progress if it is known.
-    pub(crate) fn under_way(&self) -> Option<Option<f32>> {
+    /// `None` unless the run or its twin is in a jump. The inner value is its progress from 0 to 1, if that is known.
+    pub(crate) fn jump_progress(&self) -> Option<Option<f32>> {
         self.shown
             .playback
             .playhead
-            .under_way()
-            .or_else(|| self.twin.as_ref()?.open().playback.playhead.under_way())
+            .jump_progress()
+            .or_else(|| self.twin.as_ref()?.open().playback.playhead.jump_progress())
     }
 
     /// Lets `wall` seconds pass. Returns `true` if a view has changed.
     pub(crate) fn tick(&mut self, wall: f64) -> bool {
         let mut has_changed = std::mem::take(&mut self.renders.is_touched);
-        has_changed |= self.pass(wall);
+        has_changed |= self.advance_time(wall);
         self.catch_up(JUMP_MILLIS);
         has_changed |= self.shown.playback.tell_failure();
 
         if let Some(twin) = &self.twin {
-            has_changed |= twin.session.state.borrow_mut().renew_views(has_changed);
+            has_changed |= twin.session.state.borrow_mut().update_views(has_changed);
         }
-        self.renew_views(has_changed)
+        self.update_views(has_changed)
     }
 
-    fn pass(&mut self, wall: f64) -> bool {
+    fn advance_time(&mut self, wall: f64) -> bool {
         let shown = &mut self.shown;
         if shown.playback.timeline().is_under_way() {
             shown.playback.travel(JUMP_MILLIS);
@@ -534,7 +542,7 @@ impl SessionState {
     }
 
     /// Does a frame's share of the views' background work. Returns `true` if a view has changed.
-    fn renew_views(&mut self, mut has_changed: bool) -> bool {
+    fn update_views(&mut self, mut has_changed: bool) -> bool {
         let shown = &mut self.shown;
         let has_arrived = !shown.playback.timeline().is_under_way();
         has_changed |= has_arrived && shown.playback.playhead.refill_log();
@@ -561,10 +569,10 @@ impl SessionState {
             if let Some(twin) = &mut self.twin {
                 twin.follow(&self.shown.playback, millis);
             }
-            if self.under_way().is_some() {
+            if self.jump_progress().is_some() {
                 return;
             }
-            let Some(act) = self.waiting.pop_front() else {
+            let Some(act) = self.deferred_acts.pop_front() else {
                 return;
             };
             // Only moves in time wait, and they cannot fail.
@@ -573,7 +581,7 @@ impl SessionState {
     }
 
     /// Finishes the current jump, however long it takes.
-    pub(crate) fn arrive(&mut self) {
+    pub(crate) fn finish_jump(&mut self) {
         self.catch_up(f64::INFINITY);
         while self.shown.playback.timeline().is_under_way() {
             self.shown.playback.travel(f64::INFINITY);
@@ -584,7 +592,7 @@ impl SessionState {
 
 /// The ways to replace the shown run.
 impl SessionState {
-    /// Has the current speed, and plays if the shown run does.
+    /// Wraps a new run. It gets the speed of the shown run, and plays if that one does.
     fn open_run(&self, run: Run) -> OpenRun {
         let mut open = OpenRun::new(self.clock(), Timeline::new(run), self.controls.clone());
         open.playback.player.take_over(&self.shown.playback.player);
@@ -598,22 +606,22 @@ impl SessionState {
     /// Shows another run, and returns the replaced one.
     pub(crate) fn replace(&mut self, new: OpenRun) -> OpenRun {
         let old = &self.shown.playback;
-        // A lecture keeps its own runs, and no link holds a recorded one.
-        let needs_shelf = self.lecturing.place().is_none() && old.origin.recorded.is_none();
-        if needs_shelf && !old.origin.is_guest && old.has_acted() {
+        // A lecture stores its own runs, and a recorded run cannot be stored as a link.
+        let must_be_stored = self.lecturing.place().is_none() && old.origin.recorded.is_none();
+        if must_be_stored && !old.origin.is_guest && old.has_acted() {
             self.replaced = Some(old.shared());
         }
 
         self.lecturing.keep(old);
         self.lecturing.shown = None;
-        self.waiting.clear();
+        self.deferred_acts.clear();
         self.idle = IdleWatch::default();
         self.renders.clock_time = new.playback.playhead.drawn();
         std::mem::replace(&mut self.shown, new)
     }
 
     /// Shows another run. The user can go back to the replaced one: see [`RunHistory::add`].
-    pub(crate) fn put(&mut self, new: OpenRun, keeps_bare: bool) {
+    pub(crate) fn show_run(&mut self, new: OpenRun, keeps_bare: bool) {
         let old = self.replace(new);
         if !self.controls.allows_changes() {
             return;
@@ -632,10 +640,10 @@ impl SessionState {
         let new = kept.reopen(self.clock(), self.controls.clone())?;
 
         // Further presses of *Undo* may have waited for a jump.
-        let mut waiting = std::mem::take(&mut self.waiting);
-        waiting.retain(|act| act.kind() == ActKind::UndoOrRedo);
+        let mut deferred = std::mem::take(&mut self.deferred_acts);
+        deferred.retain(|act| act.kind() == ActKind::UndoOrRedo);
         let left = self.replace(new);
-        self.waiting = waiting;
+        self.deferred_acts = deferred;
 
         self.runs.leave(left, by);
         self.lecturing.find(&self.shown.playback);
@@ -657,7 +665,7 @@ impl SessionState {
         run.extend();
         // An address may replace the page's first run before the user has seen it.
         let has_begun = self.shown.playback.run().world().now() > Time::ZERO;
-        self.put(self.open_run(run), has_begun);
+        self.show_run(self.open_run(run), has_begun);
         self.shown.play();
 
         if has_placed_clients || !servers.is_empty() {
@@ -700,13 +708,13 @@ impl SessionState {
             // The lecture itself leads back to its runs.
             self.replace(new);
         } else {
-            self.put(new, false);
+            self.show_run(new, false);
         }
         self.lecturing.shown = Some(opening.index);
         Ok(())
     }
 
-    /// Goes to the chosen finding. A new run is first played to its end, so that the ribbon shows all of it.
+    /// Goes to the chosen finding. A new run is first played to its end, so that the time bar shows all of it.
     fn open_trace(&mut self, recorded: RecordedRun) {
         let old = self.shown.playback.origin.recorded.as_ref();
         if !old.is_some_and(|old| old.is_same_run(&recorded)) {
@@ -716,7 +724,7 @@ impl SessionState {
                 // Going back leads out of the log, however many of its runs the user has chosen.
                 self.replace(new);
             } else {
-                self.put(new, false);
+                self.show_run(new, false);
             }
             self.shown
                 .playback
@@ -726,7 +734,7 @@ impl SessionState {
         let event = recorded.chosen_event();
         self.shown.playback.set_recorded(recorded);
         if self.shown.playback.timeline().is_under_way() {
-            self.waiting.push_back(Act::SeekEvent(event));
+            self.deferred_acts.push_back(Act::SeekEvent(event));
         } else {
             self.shown
                 .playback

@@ -1,4 +1,5 @@
-//! The [`Session`], through which the page reads and changes a run, and the state that outlives one run.
+//! The [`Session`], through which the page reads and changes a run. Start with [`Session::act`], [`Session::tick`],
+//! [`Session::view`] and [`Session::scene`].
 
 mod decisions;
 mod dispatch;
@@ -99,7 +100,7 @@ impl Session {
         RefMut::map(self.state.borrow_mut(), |state| &mut state.shown)
     }
 
-    /// Lends the state for a change that the next frame must show.
+    /// Borrows the state to change it, and requests a frame that shows the change.
     fn touch(&self) -> RefMut<'_, SessionState> {
         let mut state = self.state.borrow_mut();
         (state.clock().wake)();
@@ -135,7 +136,7 @@ impl Session {
         let run = copy.playback.run();
         let has_script = other.is_card() && run.has_later_steps();
         let mut state = self.touch();
-        state.put(copy, true);
+        state.show_run(copy, true);
         state.shown.playback.say(if has_script {
             Remark::LessonGoesOn
         } else {
@@ -163,19 +164,19 @@ impl Session {
         self.shown().playback.origin.is_guest
     }
 
-    /// Says whose the run is that the browser had remembered.
+    /// Marks a restored run as the user's own or as somebody else's, and drops the remark about its opening.
     pub(crate) fn mark_restored(&self, is_guest: bool) {
         let mut shown = self.shown_mut();
         shown.playback.set_guest(is_guest);
         shown.playback.take_remark();
     }
 
-    /// Makes these runs of the user's, the latest first, the ones before the shown run.
+    /// Replaces the earlier runs, to which *Undo* returns, by these stored ones. The latest comes first.
     pub(crate) fn recall_earlier(&self, runs: Vec<SharedRun>) {
         self.state.borrow_mut().runs = RunHistory::of_stored(runs);
     }
 
-    /// The last run of the user's own that another one has replaced since the last call.
+    /// Returns the user's run that was replaced since the last call, so that the app can store it.
     pub(crate) fn take_replaced(&self) -> Option<SharedRun> {
         self.state.borrow_mut().replaced.take()
     }
@@ -184,8 +185,8 @@ impl Session {
         self.shown_mut().playback.take_remark();
     }
 
-    /// Shows the nearest run with the address of this starting point, or with `None` of none. Returns `false` if there is
-    /// no such run.
+    /// Shows the nearest run in the history that began at this starting point, such as `#lab/three`. `None` stands for a
+    /// run without one. Returns `false` if there is no such run.
     pub(crate) fn return_to_start(&self, point: Option<StartingPoint>) -> Result<bool, Obstacle> {
         let mut state = self.touch();
         let Some(by) = state.runs.move_to_start(point) else {
@@ -225,11 +226,11 @@ impl Session {
     /// Runs to `until` or the end of the scenario, whichever comes first, within this call.
     pub fn run_until(&self, until: Time) {
         let mut state = self.touch();
-        state.arrive();
+        state.finish_jump();
         state.shown.teller.release();
         state.shown.asking.stay();
         state.shown.playback.run_until(until);
-        state.arrive();
+        state.finish_jump();
     }
 
     /// Shows the moment of a link within this call. Undo does not lead to the run that it replaces.
@@ -238,14 +239,14 @@ impl Session {
         let new = state.open_link(shared)?;
         state.replace(new);
         state.runs = RunHistory::default();
-        state.arrive();
+        state.finish_jump();
         Ok(())
     }
 
-    /// Pauses. A step that is playing ends first, so the moment does not depend on quick fingers.
+    /// Pauses. A playing *Step* first runs to its stop, so the moment does not depend on when the user pressed.
     pub(crate) fn stand_still(&self) {
         let mut state = self.touch();
-        state.arrive();
+        state.finish_jump();
         state.shown.deliver_request();
         state.shown.playback.finish_step();
         state.shown.playback.player.halt();
@@ -269,7 +270,7 @@ impl Session {
         let mut state = self.touch();
         // A move in time cannot fail.
         let _ = state.act(Act::Seek(at));
-        state.arrive();
+        state.finish_jump();
     }
 
     /// The scene for a picture that has no table beside it.
@@ -279,6 +280,7 @@ impl Session {
         scene
     }
 
+    /// Describes the moment at the playhead for the headline, the logs and the panels.
     pub fn view(&self) -> View {
         let is_question_open = !self.marks_conflicts();
         let shown = &mut *self.shown_mut();
@@ -351,7 +353,7 @@ impl Session {
         self.is_explaining() || self.twin().is_some_and(|twin| twin.is_explaining())
     }
 
-    /// `true` while closing the answer would return to the moment at which the user asked.
+    /// `true` while *Why?* shows a past moment. Closing the answer returns to the moment at which the user asked.
     pub(crate) fn is_on_excursion(&self) -> bool {
         self.shown().asking.excursion().is_some()
     }
@@ -397,11 +399,12 @@ impl Session {
         self.shown().playback.origin.names()
     }
 
-    /// Calls the servers as the question does, until another run opens.
+    /// Names the servers as this exam question does, until another run opens.
     pub(crate) fn take_names(&self, logs: &Logs) {
         self.shown_mut().playback.set_question(logs);
     }
 
+    /// The servers and entries that the picture marks as part of a safety violation.
     pub fn suspects(&self) -> Suspects {
         suspects::suspects(&self.shown().playback)
     }
@@ -410,9 +413,9 @@ impl Session {
         lesson_card::spotlight(&self.shown().playback)
     }
 
-    /// Changes with every jump in time.
-    pub fn take(&self) -> ByAddress<()> {
-        ByAddress::new(&self.shown().playback.playhead.watch.take)
+    /// A token that changes with every jump in time. Views reset their animations when it does.
+    pub fn jump_id(&self) -> ByAddress<()> {
+        ByAddress::new(&self.shown().playback.playhead.watch.jump_id)
     }
 
     /// The parts of the picture that the open card leaves out.
@@ -423,6 +426,7 @@ impl Session {
             .map_or(PictureParts::NONE, |card| card.picture.hidden)
     }
 
+    /// `false` while red marks on conflicting entries would give away the answer to a question.
     pub fn marks_conflicts(&self) -> bool {
         let shown = self.shown();
         lesson_card::marks_conflicts(&shown.playback, &shown.deciding)
@@ -600,7 +604,7 @@ impl Session {
         self.shown().playback.run().why(subject)
     }
 
-    /// Facts that need a replay arrive in later frames; see [`Self::found`].
+    /// Facts that need a replay arrive in later frames; see [`Self::inspection_revision`].
     pub fn inspect(&self, subject: Subject) -> Inspected {
         let shown = &mut *self.shown_mut();
         let Playback {
@@ -617,8 +621,8 @@ impl Session {
         inspected
     }
 
-    /// Increases whenever more is found about the inspected subject.
-    pub fn found(&self) -> u32 {
+    /// Increases whenever a replay finds another fact about the inspected subject, so that its panel renders again.
+    pub fn inspection_revision(&self) -> u32 {
         self.shown().inspecting.found()
     }
 
@@ -626,7 +630,7 @@ impl Session {
         self.shown().playback.origin.id
     }
 
-    /// Each run has an event log of its own.
+    /// The event log of the shown branch.
     pub fn events(&self) -> Rc<dyn EventLog> {
         self.shown().playback.playhead.watch.log.clone()
     }
@@ -658,7 +662,7 @@ impl Session {
         }
     }
 
-    /// Returns the moment for the stage. `before` is the last scene, whose snapshots are reused.
+    /// Describes the moment at the playhead for the stage. `before` is the last scene, whose snapshots are reused.
     pub fn scene(&self, before: Option<&Scene>) -> Scene {
         let shown = &mut *self.shown_mut();
         let counter = shown.told_counter();
@@ -731,7 +735,7 @@ impl Session {
         self.touch().shown.metrics.zoom(within);
     }
 
-    /// A refused act leaves the run unchanged.
+    /// Carries out what the user has asked for. If that is impossible, it returns the reason and leaves the run unchanged.
     pub fn act(&self, act: Act) -> Result<(), Obstacle> {
         let mut state = self.touch();
         let run = state.shown.playback.origin.id;
@@ -751,7 +755,7 @@ impl Session {
         Ok(())
     }
 
-    /// Notes a sign of the user, such as a move of the pointer. Without any, an idle run stops.
+    /// Resets the idle timer after any input, such as a move of the pointer. A run pauses when that timer expires.
     pub(crate) fn attend(&self) {
         self.state.borrow_mut().idle.seconds = 0.0;
     }
@@ -767,7 +771,7 @@ impl Session {
         self.state.borrow_mut().tick(wall)
     }
 
-    /// Returns the need for frames after a tick. A calm cluster gets few, to spare the processor.
+    /// Says how soon the page needs the next frame. A cluster with only heartbeats gets fewer, to spare the processor.
     pub fn next_frame(&self, has_changed: bool) -> FrameRequest {
         let state = self.state.borrow();
         let shown = &state.shown;

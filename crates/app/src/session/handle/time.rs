@@ -20,7 +20,7 @@ pub(crate) fn time(state: &SessionState) -> TimeView {
         end: timeline.branch().known_until(),
         until: (!run.is_open_ended()).then(|| run.scenario().until),
         branches: Vec::from_iter(branches).into(),
-        under_way: state.under_way(),
+        under_way: state.jump_progress(),
         undo: state.undo_target(),
         redo: state.redo_target(),
         remark: state.shown.playback.remark().cloned(),

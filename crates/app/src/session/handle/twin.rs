@@ -14,8 +14,8 @@ use crate::session::playback::player::PlayState;
 
 pub(crate) struct Twin {
     pub(crate) session: Session,
-    /// The take of the leading run that it has followed last.
-    take: Rc<()>,
+    /// The leading run's `jump_id` when the twin last followed it.
+    jump_id: Rc<()>,
     /// `true` until it has caught up. The leading run waits meanwhile.
     pub(crate) lags: bool,
 }
@@ -24,7 +24,7 @@ impl Twin {
     pub(crate) fn new(session: Session) -> Self {
         Self {
             session,
-            take: Rc::default(),
+            jump_id: Rc::default(),
             lags: true,
         }
     }
@@ -58,8 +58,8 @@ impl Twin {
         let now = Time(lead.playhead.drawn() as u64);
         playback.playhead.extend_to(now);
 
-        if !Rc::ptr_eq(&self.take, &lead.playhead.watch.take) {
-            self.take = lead.playhead.watch.take.clone();
+        if !Rc::ptr_eq(&self.jump_id, &lead.playhead.watch.jump_id) {
+            self.jump_id = lead.playhead.watch.jump_id.clone();
             playback.playhead.start_jump(|timeline| timeline.seek(now));
         }
         if playback.timeline().is_under_way() {

@@ -49,7 +49,7 @@ fn of_server(server: &Server) -> Option<Remedy> {
 fn ends_outage(remedies: &[Remedy], run: &Run) -> bool {
     let mut trial = run.clone();
     let are_possible = remedies.iter().all(|remedy| match remedy.act() {
-        Act::Do(verb) => trial.improvise(verb).is_ok(),
+        Act::Do(verb) => trial.add_step(verb).is_ok(),
         _ => false,
     });
     are_possible && !Situation::of_world(trial.world()).is_some_and(|after| after.is_hopeless())

@@ -16,20 +16,23 @@ use crate::host::Clock;
 use crate::session::clients::requests::has_instant_request;
 use crate::session::view::Remark;
 
-/// The time that a frame may spend on a jump, and the ticks between two looks at the clock.
+/// The time that a frame may spend on a jump.
 pub(crate) const JUMP_MILLIS: f64 = 10.0;
+/// A jump simulates this many ticks between two checks of its deadline.
 const JUMP_SLICE: usize = 500;
-/// The same for playing. Half a frame keeps the page responsive at any speed.
+/// The time that a frame may spend on playing. Half a frame keeps the page responsive at any speed.
 const PLAY_MILLIS: f64 = 8.0;
+/// Playing simulates this many ticks between two checks of its deadline.
 const PLAY_SLICE: usize = 32;
 /// A forward search looks this far beyond the known end of the branch.
 const SEARCH_AHEAD: Span = Span::from_secs(60);
-/// Without any latency, an instant may never end.
+/// The limit for the events at one simulated time. In a network without latency, they may never end.
 const INSTANT_TICKS_MAX: usize = 20_000;
 
 pub(crate) struct Playhead {
     pub(crate) clock: Clock,
     pub(crate) timeline: Timeline,
+    /// Keeps the event log and the cached views up to date.
     pub(crate) watch: RunObserver,
     /// The drawn simulated time in µs. It can be slightly later than the last event.
     drawn: f64,
@@ -42,9 +45,9 @@ pub(crate) struct Playhead {
 
 #[derive(Clone, Copy)]
 pub(crate) struct InstantRequest {
-    /// The request is on its way.
+    /// The moment at which the request left its client.
     pub(crate) left: Moment,
-    /// The action has had all its immediate effects.
+    /// The moment at which the action has had all its immediate effects.
     pub(crate) arrived: Moment,
 }
 
@@ -88,19 +91,19 @@ impl Playhead {
         self.timeline.branch().id()
     }
 
-    /// `Some` during a jump; inside, its progress if that is known.
-    pub(crate) fn under_way(&self) -> Option<Option<f32>> {
+    /// `None` unless a jump is unfinished. The inner value is its progress from 0 to 1, if that is known.
+    pub(crate) fn jump_progress(&self) -> Option<Option<f32>> {
         self.timeline.is_under_way().then_some(self.jump.progress)
     }
 
-    /// Lets the run go on if it has ended.
+    /// Lets a finished scenario continue past its end.
     pub(crate) fn pass_the_end(&mut self) {
         if self.run().has_ended() {
             self.timeline.extend();
         }
     }
 
-    /// Lets the run go on if it would end before this time.
+    /// Lets the scenario continue past its end if that comes before `at`.
     pub(crate) fn extend_to(&mut self, at: Time) {
         if at > self.run().scenario().until {
             self.timeline.extend();
@@ -149,7 +152,7 @@ impl Playhead {
             self.watch.see(run);
         });
         self.settle();
-        self.watch.take = Rc::default();
+        self.watch.jump_id = Rc::default();
         played
     }
 
@@ -159,8 +162,8 @@ impl Playhead {
         self.settle();
     }
 
-    /// Adds an action to the script, and shows its effect without letting time pass.
-    pub(crate) fn act(&mut self, verb: Verb) -> Result<(), Obstacle> {
+    /// Adds a step to the script, and shows its effect without letting time pass.
+    pub(crate) fn add_step(&mut self, verb: Verb) -> Result<(), Obstacle> {
         self.timeline.check(&verb)?;
         let branch = self.branch();
         let event = self.run().world().events();
@@ -236,7 +239,7 @@ impl Playhead {
         self.jump.is_undo_or_redo
     }
 
-    /// The current jump leads to an action, whose effect must show.
+    /// Makes the current jump also run the events that are due at its target time, so that the action there shows its effect.
     pub(crate) const fn finish_instant_on_arrival(&mut self) {
         self.jump.finishes_instant = true;
     }
@@ -298,7 +301,7 @@ impl Playhead {
         self.watch.refill(&self.timeline, self.clock)
     }
 
-    /// Prepares the current moment for showing.
+    /// Updates the observer and the drawn time after the playhead has moved.
     fn settle(&mut self) {
         self.watch.settle(self.timeline.run());
         self.drawn = self.timeline.moment().at.0 as f64;

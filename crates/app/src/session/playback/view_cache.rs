@@ -79,7 +79,7 @@ impl ViewCache {
         replace(&mut view.components, world.sides().into_iter());
         replace(&mut view.cuts, cuts(world));
         replace(&mut view.intermittent, intermittent(world));
-        replace(&mut view.own, own_conditions(world));
+        replace(&mut view.link_conditions, own_conditions(world));
         replace(
             &mut view.requests,
             in_list_order(requests::all(run, clients.is_some()), run).into_iter(),

@@ -35,8 +35,8 @@ pub(crate) struct RunObserver {
     pub(crate) views: ViewCache,
     /// Messages lost in the last event, or shortly before it if the user has not jumped since.
     pub(crate) lost: VecDeque<LostFlight>,
-    /// Replaced at every jump; see [`Scene::take`](crate::session::view::Scene::take).
-    pub(crate) take: Rc<()>,
+    /// Replaced at every jump; see [`Scene::jump_id`](crate::session::view::Scene::jump_id).
+    pub(crate) jump_id: Rc<()>,
     /// The event log of the shown branch. It is replaced when its lines get other numbers.
     pub(crate) log: Rc<RefCell<LogLines>>,
     other_logs: Vec<(BranchId, Rc<RefCell<LogLines>>)>,
@@ -97,7 +97,7 @@ impl RunObserver {
     /// Resets everything that depends on the previous position of the playhead.
     pub(crate) fn moved(&mut self, run: &Run) {
         self.views.renew();
-        self.take = Rc::default();
+        self.jump_id = Rc::default();
         self.lost.clear();
         self.see(run);
         self.lacks = Some(run.world().events());

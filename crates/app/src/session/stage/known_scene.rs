@@ -26,7 +26,7 @@ pub(crate) fn known_scene(knowledge: &Knowledge, playback: &Playback) -> Scene {
         travelled: None,
         names_heartbeats: false,
         is_under_load: playback.run().world().under_load(),
-        take: ByAddress::new(&playback.playhead.watch.take),
+        jump_id: ByAddress::new(&playback.playhead.watch.jump_id),
         is_free: playback.is_free(),
         is_untouched: false,
         seats_client: playback.has_lab_clients(),

@@ -44,14 +44,14 @@ const LATE: Span = Span::from_millis(100);
 pub(crate) fn scene(open: &OpenRun, told: ToldCounter, before: Option<&Scene>) -> Scene {
     let playback = &open.playback;
     let marks_conflicts = marks_conflicts(playback, &open.deciding);
-    let take = ByAddress::new(&playback.playhead.watch.take);
-    let before = before.filter(|before| before.take == take);
+    let jump_id = ByAddress::new(&playback.playhead.watch.jump_id);
+    let before = before.filter(|before| before.jump_id == jump_id);
     let mut scene = Scene::of(
         playback.run(),
         playback.playhead.drawn(),
         suspects(playback),
         open.client_views(),
-        take,
+        jump_id,
         before,
     );
 
@@ -241,8 +241,8 @@ impl Scene {
 
     pub(crate) fn still_with(run: &Run, suspects: Suspects) -> Self {
         let now = run.world().now().0 as f64;
-        let take = ByAddress::new(&Rc::new(()));
-        let mut scene = Self::of(run, now, suspects, clients::watched(run), take, None);
+        let jump_id = ByAddress::new(&Rc::new(()));
+        let mut scene = Self::of(run, now, suspects, clients::watched(run), jump_id, None);
         scene.remove_rigging();
         scene
     }
@@ -252,7 +252,7 @@ impl Scene {
         now: f64,
         suspects: Suspects,
         placed: Option<Vec<ClientView>>,
-        take: ByAddress<()>,
+        jump_id: ByAddress<()>,
         before: Option<&Self>,
     ) -> Self {
         let world = run.world();
@@ -305,7 +305,7 @@ impl Scene {
             hidden: PictureParts::default(),
             spotlight: Spotlight::default(),
             groups,
-            take,
+            jump_id,
         }
     }
 }

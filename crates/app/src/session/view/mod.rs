@@ -85,34 +85,35 @@ pub use table_layout::{
 pub use time::{BranchView, Remark, TimeView, UndoTarget};
 pub use timers::{GripView, RunningTimer, TimerRow, TimerState, TimersView};
 
-/// Identifies the moment while time stands: the branch, the time, and the number of events.
+/// Identifies the moment of a paused run: the branch, the time, and the number of events.
 pub type MomentKey = (Option<flotilla_timeline::BranchId>, Time, u64);
 
-/// One moment of the run.
+/// One moment of the run, as the headline, the logs and the panels show it.
 #[derive(Clone, PartialEq, Default)]
 pub struct View {
     pub now: Time,
     pub narration: Narration,
     /// The headline for a screen reader while the run plays. It changes no faster than it can be spoken.
     pub announcement: Option<Narration>,
+    /// The button beside the headline that offers a next action or question.
     pub follow_up: Option<FollowUp>,
     /// `true` in the free lab until the first action. The page then explains its parts.
     pub is_untouched: bool,
-    /// It stands in the place of the narration.
+    /// The introduction of the free lab, which replaces the headline while it is present.
     pub opening: Option<Opening>,
     /// Number of events so far.
     pub events: u64,
     /// Number of lines in the event log.
     pub lines: u64,
-    /// In order of their numbers.
+    /// The servers, in order of their numbers.
     pub nodes: Rc<[NodeView]>,
     /// Directed links that are cut.
     pub cuts: Rc<[(NodeId, NodeId)]>,
     /// The intermittent links with their periods. They are among the `cuts` only while they are down.
     pub intermittent: Rc<[(NodeId, NodeId, Span)]>,
     /// Directed links with conditions of their own.
-    pub own: Rc<[(NodeId, NodeId, NetworkChange)]>,
-    /// Empty without a partition.
+    pub link_conditions: Rc<[(NodeId, NodeId, NetworkChange)]>,
+    /// The groups of the partition. Empty without one.
     pub groups: Rc<[NodeSet]>,
     /// The groups that no message can leave, also because of single cut links. One group if the network is connected.
     pub components: Rc<[NodeSet]>,
@@ -121,15 +122,16 @@ pub struct View {
     pub committed: LogIndex,
     /// The last entry that a commitIndex has covered. It passes `committed` only under changed rules or in a recorded run.
     pub declared: LogIndex,
-    /// `None` while time moves on, and under an open question.
+    /// The note on why an entry is committed or not. `None` while the run plays, and while it would answer an open question.
     pub commit_note: Option<CommitNote>,
+    /// The entries that get room in the table first, when not all fit.
     pub featured: Rc<FeaturedEntries>,
     pub states: Rc<[StateView]>,
-    /// The newest comes first.
+    /// The clients' operations, the newest first.
     pub operations: Rc<[OperationView]>,
-    /// The oldest comes first.
+    /// The requests that the user has made, the oldest first.
     pub requests: Rc<[RequestView]>,
-    /// Empty outside the free lab, unless the run has used such clients.
+    /// The clients beside the servers. Empty outside the free lab, unless the run has used such clients.
     pub clients: Rc<[ClientView]>,
     pub safety: Rc<SafetyView>,
 }
@@ -230,7 +232,7 @@ impl DiskView {
 pub struct NodeView {
     pub id: NodeId,
     pub role: RoleView,
-    /// The role does not tell this of a server that is down or paused.
+    /// Also known for a server that is down or paused, whose role does not tell.
     pub is_voter: bool,
     pub term: Term,
     pub clock: ClockRate,
@@ -249,13 +251,14 @@ pub struct LogView {
     /// The last entry that is drawn filled. A server that is down knows of no commit.
     pub commit: LogIndex,
     pub applied: LogIndex,
-    /// A crash would take the entries after this index.
+    /// The last entry on disk. A crash would lose the later ones.
     pub durable: LogIndex,
     pub hard_state: HardState,
     /// The term and the vote that a crash would leave.
     pub durable_state: HardState,
-    /// Both are `true` unless a changed rule makes a restart forget them.
+    /// `false` if a changed rule makes a restart forget the term.
     pub keeps_term: bool,
+    /// `false` if a changed rule makes a restart forget the vote.
     pub keeps_vote: bool,
     /// The indices whose entries are neither the committed ones nor the leader's.
     pub differing: Range<u64>,
@@ -273,7 +276,7 @@ pub struct LogView {
     pub members_at_start: Configuration,
     /// Empty unless the server leads.
     pub progress: Vec<ProgressView>,
-    /// For a leader, while its newest entry is not committed, or while the headline tells a commit.
+    /// The servers that store a leader's entry. Present while its newest entry is not committed, or while the headline tells a commit.
     pub copies: Option<Copies>,
     pub region: Option<RegionName>,
     pub confirmation: Option<Confirmation>,
@@ -315,7 +318,7 @@ impl LogView {
         (term != self.hard_state.current_term).then_some(term)
     }
 
-    /// The same for votedFor. A vote for the same candidate in a new term is another vote.
+    /// The votedFor that the disk still has, while the new vote is only in memory. A vote for the same candidate in a new term is another vote.
     pub fn older_vote(&self) -> Option<Option<NodeId>> {
         let vote = self.hard_state.voted_for;
         let older = self.durable_state.voted_for;
@@ -385,7 +388,7 @@ pub enum RequestFlaw {
 }
 
 impl RequestFlaw {
-    /// Every view that shows a reply asks here whether it was wrong.
+    /// Returns `None` if the reply to this operation was right, or has not come. All views use this, so they agree.
     pub fn of(run: &Run, operation: u64) -> Option<Self> {
         match run.request_standing(operation)?.heard {
             ClientKnowledge::Stale(_) => Some(Self::Stale),
@@ -398,7 +401,7 @@ impl RequestFlaw {
 /// The verdicts of the safety checks.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SafetyView {
-    /// The oldest comes first.
+    /// The violations so far, the oldest first.
     pub violations: Vec<Violation>,
     pub linearizability: Linearizability,
 }

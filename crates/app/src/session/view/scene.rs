@@ -35,8 +35,8 @@ pub struct Scene {
     pub names_heartbeats: bool,
     /// `true` while clients write or read all the time.
     pub is_under_load: bool,
-    /// Changes with every jump in time. Motions only connect scenes of the same take.
-    pub take: ByAddress<()>,
+    /// Changes with every jump in time. The stage animates only between scenes with the same value.
+    pub jump_id: ByAddress<()>,
     /// `true` if every action is possible: not in a lesson's card, nor in a run that the user only watches.
     pub is_free: bool,
     /// `true` in the free lab until the first action. The stage then names its parts.

@@ -13,7 +13,7 @@ use crate::by_address::ByAddress;
 pub struct TablePlay {
     pub is_playing: bool,
     /// Changes with every jump in time. `None` if the logs belong to no run.
-    pub take: Option<ByAddress<()>>,
+    pub jump_id: Option<ByAddress<()>>,
     /// The indices that the turning point is about, while time stands at one.
     pub turning_point: Vec<u64>,
 }
@@ -33,7 +33,7 @@ struct ShownTable {
 /// If the user changes one of these, the layout starts afresh.
 #[derive(PartialEq)]
 struct UserChoices {
-    take: Option<ByAddress<()>>,
+    jump_id: Option<ByAddress<()>>,
     width: f64,
     scale: Option<f64>,
     opened: Option<u64>,
@@ -85,7 +85,7 @@ impl SteadyTable {
 impl UserChoices {
     fn of(needs: &TableNeeds<'_>, width: f64, play: &TablePlay) -> Self {
         Self {
-            take: play.take.clone(),
+            jump_id: play.jump_id.clone(),
             width,
             scale: needs.scale,
             opened: needs.opened,

@@ -69,7 +69,7 @@ fn untidy_script(seed: u64) -> Scenario {
         let verb = draw(random, &[FAULTS, OTHER_STEPS], run.world(), number);
         // A link needs two servers, and a step may be impossible now.
         if !is_loop(&verb) {
-            _ = run.improvise(verb_of(&verb));
+            _ = run.add_step(verb_of(&verb));
         }
         let pause = pick(random, &[1, 8, 30, 100, 250, 500]);
         run.run_to(run.world().now() + Span::from_millis(pause));

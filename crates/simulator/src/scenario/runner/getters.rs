@@ -53,12 +53,12 @@ impl RunState {
 
     /// `true` at the end of a scenario, unless the run continues after it.
     pub const fn has_ended(&self) -> bool {
-        self.ended && !self.goes_on
+        self.ended && !self.is_extended
     }
 
     /// `true` if the run continues after the end of the scenario.
     pub const fn is_open_ended(&self) -> bool {
-        self.goes_on
+        self.is_extended
     }
 
     /// The number of times that [`advance`](super::Runner::advance) did something. Together with the time, it
@@ -83,7 +83,7 @@ impl RunState {
 
     /// `true` if the last step has remaining actions.
     pub fn is_within_step(&self) -> bool {
-        !self.decided.is_empty()
+        !self.pending_actions.is_empty()
     }
 
     /// The roles just before the last step that was no expectation.

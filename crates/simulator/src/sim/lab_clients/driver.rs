@@ -22,7 +22,7 @@ impl World {
         self.emit(Happening::WillLoseReply(beside));
     }
 
-    pub(in crate::sim) fn press(&mut self, beside: NodeId, operation: Operation) {
+    pub(in crate::sim) fn request_beside(&mut self, beside: NodeId, operation: Operation) {
         let is_read = operation.is_read();
         let sought = if is_read && self.proxy.config.reads == ReadFrom::Followers {
             Sought::Follower

@@ -9,13 +9,13 @@ impl World {
     /// Counts the events under way, the log entries, and the records of operations.
     pub fn weight(&self) -> usize {
         let logs = self.servers.all().iter().map(|server| server.log().len());
-        self.under_way() + logs.sum::<usize>() + self.operations().known()
+        self.pending_items() + logs.sum::<usize>() + self.operations().known()
     }
 
     /// Estimates the memory that neither a `later` world of the same run shares, nor an earlier
     /// one: events under way, and log entries that have been compacted in `later`.
     pub fn weight_before(&self, later: &Self) -> usize {
-        let mut weight = self.under_way();
+        let mut weight = self.pending_items();
         for (server, later_server) in self.servers.all().iter().zip(later.servers.all()) {
             let (base, _) = server.log().base();
             let (later_base, _) = later_server.log().base();
@@ -39,7 +39,7 @@ impl World {
 
     /// Counts the messages, their entries and the queued events: the part that a clone does not
     /// share.
-    pub fn under_way(&self) -> usize {
+    pub fn pending_items(&self) -> usize {
         let nodes = self.servers.all().iter().filter_map(Server::node);
         let held: usize = nodes.map(Node::held_messages).sum();
         self.network.weight() + self.queue.len() + held

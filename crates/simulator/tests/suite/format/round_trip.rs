@@ -73,7 +73,7 @@ proptest! {
                 *client = run.client_named(&everything.clients[client.0 as usize]);
             }
             // Most acts are refused, since their nodes are in another state.
-            let _ = run.improvise(verb);
+            let _ = run.add_step(verb);
             run.run_to(run.world().now() + Span(wait));
             let text = write(run.scenario());
             let written = parse(&text);
@@ -99,10 +99,10 @@ proptest! {
 #[test]
 fn refuses_actions_beyond_time_limit() {
     let mut run = BareRun::live(Default::default(), 1);
-    run.improvise(Verb::Crash(NodeWord::All.into()))
+    run.add_step(Verb::Crash(NodeWord::All.into()))
         .expect("all are up");
     run.run_to(Time::ZERO + MAX_DURATION + Span::from_secs(1));
-    let restart = run.improvise(Verb::Restart(NodeWord::All.into()));
+    let restart = run.add_step(Verb::Restart(NodeWord::All.into()));
     assert!(restart.is_err_and(|why| why.contains("first simulated day")));
     assert!(parse(&write(run.scenario())).is_ok());
 }

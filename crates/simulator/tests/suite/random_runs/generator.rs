@@ -217,7 +217,7 @@ pub fn wait(run: &mut Run, millis: u64) {
 pub fn try_step(run: &mut Run, text: &str) {
     let verb = verb_of(text);
     if keeps_assumptions(&verb, run.scenario()) {
-        let _ = run.improvise(verb);
+        let _ = run.add_step(verb);
     }
 }
 

@@ -367,7 +367,7 @@ fn playing_table_moves_only_for_a_log_or_a_turning_point() {
             let turns = random.below(10) == 0;
             let play = TablePlay {
                 is_playing: true,
-                take: None,
+                jump_id: None,
                 turning_point: Vec::from_iter(turns.then_some(named)),
             };
 

@@ -1,4 +1,4 @@
-//! Adds steps to the script while the scenario runs: the acts of a person.
+//! Adds the user's steps to the script while the scenario runs.
 
 use std::sync::Arc;
 
@@ -10,40 +10,40 @@ use crate::scenario::{MAX_DURATION, MAX_STEPS};
 use crate::sim::obstacle::Obstacle;
 
 impl RunState {
-    /// Checks that this could be done now.
+    /// Checks that a step with this verb is possible now. It tries the step on a copy of the run.
     ///
     /// # Errors
-    /// The reason why it cannot.
+    /// The reason why the step is impossible.
     pub fn check(&self, verb: &Verb) -> Result<(), Obstacle> {
-        self.bare().prepare(verb, &mut |_| {})
+        self.bare().prepare_step(verb, &mut |_| {})
     }
 }
 
 impl<O: Observer> Runner<O> {
-    /// Does something now, and adds it to the script as a step. A new run of that script is the same, event for event.
-    /// Later steps of the script stay.
+    /// Inserts a step with this verb into the script at the current time, and takes it. A new run of that script is the
+    /// same, event for event. Later steps of the script stay.
     ///
     /// # Errors
-    /// If it cannot be done. The run is then unchanged.
-    pub fn improvise(&mut self, verb: Verb) -> Result<(), String> {
-        self.improvise_observed(verb, &mut |_| {})
+    /// If the step is impossible. The run is then unchanged.
+    pub fn add_step(&mut self, verb: Verb) -> Result<(), String> {
+        self.add_step_observed(verb, &mut |_| {})
     }
 
-    /// The same, but calls `seen` after each action. The first can be a remaining action of the step before.
+    /// Like [`Self::add_step`], and calls `on_event` after each action. If the previous step has actions left, they come first.
     ///
     /// # Errors
-    /// If it cannot be done.
-    pub fn improvise_observed(
+    /// If the step is impossible.
+    pub fn add_step_observed(
         &mut self,
         verb: Verb,
-        seen: &mut dyn FnMut(&Self),
+        on_event: &mut dyn FnMut(&Self),
     ) -> Result<(), String> {
-        self.prepare(&verb, seen)?;
+        self.prepare_step(&verb, on_event)?;
         self.leave_end();
         let at = self.world.now();
         let step = Step {
             at,
-            after_events: self.taken_at(at),
+            after_events: self.events_taken_at(at),
             line: Step::NO_LINE,
             verb,
         };
@@ -51,8 +51,8 @@ impl<O: Observer> Runner<O> {
         steps.insert(self.state.next_step, step);
         self.take_step(at);
         self.tick();
-        seen(self);
-        self.finish_step(seen);
+        on_event(self);
+        self.finish_step(on_event);
         Ok(())
     }
 
@@ -70,13 +70,13 @@ impl<O: Observer> Runner<O> {
     /// which a script would need it.
     ///
     /// # Errors
-    /// If it cannot be done. The run is then unchanged.
+    /// If the step is impossible. The run is then unchanged.
     pub fn take_unscripted(&mut self, mut step: Step) -> Result<Step, Obstacle> {
         let now = self.world.now();
         step.move_to(now);
-        step.after_events = self.taken_at(now);
+        step.after_events = self.events_taken_at(now);
 
-        self.prepare(&step.verb, &mut |_| {})?;
+        self.prepare_step(&step.verb, &mut |_| {})?;
         for action in step.verb.actions(&self.world)? {
             self.act(action)?;
             if self.scenario.places_clients(&step) {
@@ -86,19 +86,23 @@ impl<O: Observer> Runner<O> {
         Ok(step)
     }
 
-    /// Finishes the step before, and checks that this one is possible.
-    fn prepare(&mut self, verb: &Verb, seen: &mut dyn FnMut(&Self)) -> Result<(), Obstacle> {
+    /// Finishes the previous step, and checks that a step with this verb is possible.
+    fn prepare_step(
+        &mut self,
+        verb: &Verb,
+        on_event: &mut dyn FnMut(&Self),
+    ) -> Result<(), Obstacle> {
         if self.world.is_trace() {
             return Err(Obstacle::Recorded);
         }
-        // A file must be able to hold every act.
+        // The saved script must stay within the limits of a scenario file.
         if self.scenario.steps.len() + self.scenario.card_steps.len() >= MAX_STEPS {
             return Err(Obstacle::TooManyActs(MAX_STEPS));
         }
         if self.world.now() >= Time::ZERO + MAX_DURATION {
             return Err(Obstacle::AfterADay);
         }
-        self.finish_step(seen);
+        self.finish_step(on_event);
         // This takes messages to a paused node out of flight, so that the check does not find them.
         self.state.world.next_time();
         let actions = verb.actions(&self.world)?;
@@ -107,7 +111,7 @@ impl<O: Observer> Runner<O> {
             .try_for_each(|action| self.world.allows(action))
     }
 
-    /// At the end of a scenario, its checks are done. An act there happens 1 µs later.
+    /// Moves 1 µs past the end of a finished scenario, so that a user step there cannot change its final checks.
     fn leave_end(&mut self) {
         if self.ended && self.world.now() == self.scenario.until {
             self.extend();
@@ -116,11 +120,11 @@ impl<O: Observer> Runner<O> {
     }
 
     /// Carries out the remaining actions of the last step.
-    fn finish_step(&mut self, seen: &mut dyn FnMut(&Self)) {
-        while let Some(decided) = self.state.decided.pop_front() {
-            self.carry_out(decided);
+    fn finish_step(&mut self, on_event: &mut dyn FnMut(&Self)) {
+        while let Some(pending) = self.state.pending_actions.pop_front() {
+            self.carry_out(pending);
             self.tick();
-            seen(self);
+            on_event(self);
         }
     }
 }
