@@ -12,6 +12,8 @@
 //! | [`session`] | one run with its playhead, and the views of it. Each place has its own, and only the shown one gets time |
 //! | [`learn`], [`rules`], [`exam`], [`your_raft`] | the state of these places. *Rules* plays two sessions in step |
 //! | `talk`, [`composer`], [`grading`] | the state of *Teach* |
+//! | [`be_the_server`] | the questions in which the reader decides for a server |
+//! | [`details`], [`stepper`] | the side panel and its tab; where *Next* and *Back* lead among captions |
 //! | [`diagram`] | the content and the layout of *Messages* and *Clients* |
 //! | [`race`] | who would win the next election, for every length of one timeout |
 //! | [`what_if`] | a run beside the same actions with one change, and how their outcomes differ |

@@ -144,7 +144,7 @@ impl RunTools {
     }
 }
 
-/// The things through which the arrow keys lead on a screen.
+/// The things through which the arrow keys lead on a screen. This also decides who receives an [`Act`](crate::session::act::Act).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Turning {
     None,

@@ -9,8 +9,8 @@
 //! | find an author's mistakes, with every seed that a student can get | [`check`](check()) |
 //! | list, summarise and search the built-in lessons | [`COURSE`], [`Recaps`], [`SearchIndex`] |
 //! | play the figures of the chapters | [`FIGURES`] |
-//! | find the stops and dead ends of a challenge | [`challenge`] |
-//! | play an attack on a step of a proof, or judge an attempt at a puzzle | [`play_attack`], [`RivalLog`], [`TwoGroups`] |
+//! | pause a hand-played puzzle at each message, and tell when its goal is out of reach | [`challenge`] |
+//! | play a run that tries to refute a step of the safety proof; judge a reader's counterexample | [`play_attack`], [`RivalLog`], [`TwoGroups`] |
 //! | put homework together, and remove the solutions from the students' copy | [`draft`], [`students_copy`](students_copy()) |
 //!
 //! The folder `frozen` keeps earlier editions of the worksheets, because lecturers still grade work on them.

@@ -1,7 +1,8 @@
 //! Exam questions about a few logs: their answers, the runs that prove them, and exercises.
 //!
 //! The answers come from [`flotilla_logs`]. They are exact for Raft without membership changes, snapshots and lost
-//! disks. Answers about the future assume that no earlier term is still at work.
+//! disks. Answers about the future assume that no earlier term is still at work: there is no stale leader, no
+//! candidate that can still win, and no entry in flight.
 //!
 //! This crate does not know lessons, homework or links.
 //!

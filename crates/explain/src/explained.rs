@@ -10,7 +10,7 @@ use crate::narration::{
     ActionPast, NamedWrite, Narration, RestingHeadline, Situation, needs_retry,
 };
 use crate::observed::hops::Hops;
-use crate::observed::{LeaderLosses, Observers, Witness};
+use crate::observed::{LeaderLosses, ObservedRun, Witness};
 use crate::state::{Subject, Why};
 
 /// The explanations of a [`Run`] at its present moment. They are a trait, because the run's type belongs to the simulator.
@@ -122,6 +122,6 @@ impl Explained for Run {
     }
 }
 
-fn observers(run: &Run) -> Observers<'_> {
+fn observers(run: &Run) -> ObservedRun<'_> {
     run.observer().past.with(run)
 }

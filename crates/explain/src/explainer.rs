@@ -6,7 +6,7 @@ use flotilla_simulator::sim::Action;
 use crate::facts::BeforeAction;
 use crate::narration::Narration;
 use crate::observed::hops::Hops;
-use crate::observed::{Chronicle, Initiator, Intent, Observers, Witness};
+use crate::observed::{Chronicle, Initiator, Intent, ObservedRun, Witness};
 use crate::wording::tells_its_effect;
 
 /// A running scenario, with its explanations. [`Explained`](crate::Explained) reads them.
@@ -36,8 +36,8 @@ pub struct ActionNotes {
 }
 
 impl RunPast {
-    pub(crate) fn with<'a>(&'a self, run: &'a RunState) -> Observers<'a> {
-        Observers {
+    pub(crate) fn with<'a>(&'a self, run: &'a RunState) -> ObservedRun<'a> {
+        ObservedRun {
             world: run.world(),
             witness: &self.witness,
             chronicle: &self.chronicle,

@@ -16,8 +16,9 @@
 //!    with typed reasons, a rule of the paper, and causes. An earlier event is one cause with its own question, so
 //!    *Why?* leads back to your crash.
 //!
-//! At rest, a [`RestingHeadline`](narration::RestingHeadline) tells what came of the last action, by comparing the run with
-//! its `BeforeAction`. The [`Situation`](narration::Situation) of the cluster follows.
+//! Once only heartbeats are left, the cluster is *at rest*. Then a
+//! [`RestingHeadline`](narration::RestingHeadline) tells what came of the last action, by comparing the run with
+//! its state before that action. The [`Situation`](narration::Situation) of the cluster follows.
 //!
 //! To explain a timeout or a stuck write, an answer names a `MessageRoute`: the messages that had to get through, and when.
 //! The `Chronicle` knows when each crash, cut and delay was in effect. The causes are the actions that began those faults

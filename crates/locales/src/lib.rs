@@ -1,5 +1,5 @@
 //! The translations in `locales`. The build reads each gettext file as a `Locale` and compiles it; the page and the
-//! lab read the result as a [`Table`].
+//! command line read the result as a [`Table`].
 //!
 //! Each language has two tables, one for the page and one for the course. In both, a hash of the English finds the
 //! translation. A native program contains all tables. The page contains none: it fetches its own table before it shows

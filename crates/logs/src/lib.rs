@@ -1,4 +1,4 @@
-//! The model of a few logs: who can win, which entries are safe, and whether the logs can occur.
+//! Decides from the logs of a small cluster who can win, which entries are safe, and whether the logs can occur.
 //!
 //! This crate does not know the simulator, and runs nothing.
 //!

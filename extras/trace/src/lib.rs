@@ -1,13 +1,19 @@
 //! Reads the log of a real Raft cluster, a *trace* of JSON lines, and turns it into a run that the
 //! safety checks and the page can replay. `docs/own-raft-reference.md` describes the format.
 //!
-//! [`read`] finds the events in the text (`scanner`, `fields`) and the tests around them (`tester`).
-//! It splits the events into runs (`split`), completes half-made updates (`repair`), and derives what
-//! the lines leave out (`resolve`). A check that would have to guess is skipped (`gaps`, `losses`).
-//! A violation is only *possible* if another reading of the lines lacks it (`readings`), or if it
-//! rests on a state without a source (`sources`). [`Verdict`] traces violations back to their causes
-//! (`mistakes`), and explains a failed test (`stalls`). A recording of MIT's lab needs none of these
-//! guesses, and has a reader of its own (`probe`). [`CheckedRun`] orders the findings of both.
+//! [`read`] and then [`CheckedRun`] take these steps:
+//!
+//! | step | modules |
+//! | --- | --- |
+//! | find the events in the text, and the tests around them | `scanner`, `fields`, `tester` |
+//! | split the events into runs | `split` |
+//! | complete the updates that were printed in parts, and derive what the lines leave out | `repair`, `resolve` |
+//! | skip each check that would have to guess | `gaps`, `losses` |
+//! | call a violation only *possible* if another reading of the lines lacks it, or if no line explains its state | `readings`, `sources` |
+//! | find the causes of the violations, and explain a failed test, as a [`Verdict`] | `mistakes`, `stalls` |
+//!
+//! A recording of MIT's lab needs none of these guesses, and has a reader of its own, `probe`.
+//!
 //! [`Recorder`] goes the other way: it writes the trace of a simulated run.
 //!
 //! This crate is an extra: the lab and the course do not depend on it. It reads no files and starts no programs.

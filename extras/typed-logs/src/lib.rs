@@ -4,7 +4,7 @@
 //! text. A text with two readings gets a [`ReadingError`] that offers both. [`flotilla_logs`] answers questions about the
 //! logs, and [`write()`] turns logs back into text.
 //!
-//! **The reader learns no new form.** Links contain the typed text, and each form changes how some other text is read. A
+//! **Add no input form.** Links store the typed text, and a new form could change how a stored text is read. A
 //! text that the reader cannot read gets a question, or a refusal with an example that works: see `read/unknown_forms.rs`.
 //!
 //! This crate is an extra: the lab and the course do not depend on it.

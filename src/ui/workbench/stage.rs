@@ -14,7 +14,7 @@ pub(crate) fn cluster(context: &RunContext) -> Html {
         NodeSet::EMPTY
     };
     html! {
-        <Stage menus={context.menus()} run={(context.run.id, context.still.0)}
+        <Stage menus={context.menus()} run={(context.run.id, context.moment.0)}
             selected={context.selected} on_select={&context.on_select} on_pause={&context.on_pause_for_selection}
             has_explanation={context.has_tools() || context.shows_twins()} answers={answers}
             has_menus={has_server_menus(context)} has_phone_frame={context.has_phone_frame()}

@@ -52,7 +52,7 @@ impl StoryPart {
                 if shows_every_event {
                     { events(context) }
                 } else {
-                    <StoryList key={format!("{:?} {:?}", context.run.id, context.still.0)} session={context.session.clone()}
+                    <StoryList key={format!("{:?} {:?}", context.run.id, context.moment.0)} session={context.session.clone()}
                         story={context.session.story()} is_playing={context.run.playing} offers_what_if={context.is_lab()}
                         keeps_current_in_sight={is_low && !context.run.playing} on_request={&self.on_row_request} />
                 }

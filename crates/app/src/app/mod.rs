@@ -195,7 +195,7 @@ impl App {
                 self.remember_and_warn()
             }
             Msg::Leave => self.remember_and_warn(),
-            msg => self.handle_and_show_address(msg),
+            msg => self.handle_and_respond(msg),
         }
     }
 
@@ -224,7 +224,8 @@ impl App {
         self.respond(false)
     }
 
-    fn handle_and_show_address(&mut self, msg: Msg) -> MsgOutcome {
+    /// Handles a message, does what must follow any change of the state, and updates the browser's address.
+    fn handle_and_respond(&mut self, msg: Msg) -> MsgOutcome {
         let is_visit = matches!(msg, Msg::Visit { .. });
         // The browser's own moves, and their late results, add nothing to its history.
         let by_user = !is_visit
@@ -415,7 +416,7 @@ impl App {
             Turning::None | Turning::Events | Turning::Stops => self.act_on_run(act),
             Turning::Cards => self.act_on_card(act),
             Turning::Slides => {
-                self.uncover_before(&act);
+                self.close_floating_answer_before(&act);
                 self.failure = self.slides.as_mut().and_then(|show| show.act(act).err());
             }
             Turning::Demonstration => {
@@ -433,7 +434,7 @@ impl App {
             return;
         }
         if matches!(act, Act::Click(_)) {
-            self.learn.leave_caption();
+            self.learn.hand_tour_to_user();
         }
 
         let card = self.learn.shown_card();
@@ -443,7 +444,7 @@ impl App {
     }
 
     fn act_on_run(&mut self, act: Act) {
-        self.uncover_before(&act);
+        self.close_floating_answer_before(&act);
         self.note_moment_of(&act);
         if let Act::Speed(speed) = act {
             memory::remember_speed(&self.cx.storage, speed);

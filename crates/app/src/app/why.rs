@@ -83,7 +83,7 @@ impl App {
         self.note_moment(true);
     }
 
-    /// Notes whether the act leads from the open panel to a moment, or back to words.
+    /// Sets `shows_moment` when the user jumps from the open side panel to an event, and clears it when they return.
     pub(super) fn note_moment_of(&mut self, act: &Act) {
         match act {
             Act::SeekEvent(_) | Act::Why(WhyAct::Visit(_, None)) => self.note_moment(true),
@@ -133,7 +133,7 @@ impl App {
     }
 
     /// An answer that lies over the ring must not hide what happens next.
-    pub(super) fn uncover_before(&self, act: &Act) {
+    pub(super) fn close_floating_answer_before(&self, act: &Act) {
         let goes_on = matches!(
             act,
             Act::Step | Act::StepBack | Act::Play | Act::PlayUntil(_) | Act::GoToStop(_)

@@ -21,7 +21,7 @@ impl Learn {
     }
 
     /// Drops the rest of the tour's script, allows crashes, and lets time run. Other cards stay as they are.
-    pub(crate) fn leave_caption(&self) {
+    pub(crate) fn hand_tour_to_user(&self) {
         let Some(reading) = self
             .shown_card()
             .filter(|reading| reading.lesson.id == TOUR.id)

@@ -1,4 +1,4 @@
-//! The gestures that a place offers for its run. A place may leave a gesture out, but cannot change its meaning.
+//! What the user may do to a run, where *Step* stops, and which verb a crash or an operation becomes.
 
 use std::rc::Rc;
 
@@ -60,6 +60,7 @@ pub(crate) enum UnmetGoal {
 }
 
 impl Controls {
+    /// Allows every action, with branches. The other constructors start from these controls.
     pub(crate) fn lab() -> Self {
         Self {
             permission: Permission::All,
@@ -74,7 +75,8 @@ impl Controls {
         }
     }
 
-    /// For the place *Lab*. Worksheets and experiments have its other controls, but their texts rely on the older clients.
+    /// For the place *Lab*: clients stand beside the servers, and the headline tells the result of each action. Worksheets
+    /// and experiments use [`Self::lab`], because their texts describe one client that reaches every server.
     pub(crate) fn free_lab() -> Self {
         Self {
             places_clients: true,
@@ -140,9 +142,9 @@ impl Controls {
                 || homework_allows(run.scenario(), "unplug", "crash"))
     }
 
-    /// The verb that stands for a gesture in this run, or the reason why the user may not do it.
-    pub(super) fn admit(&self, gesture: Verb, run: &Run) -> Result<Verb, Remark> {
-        let verb = self.verb_for(gesture, run);
+    /// Returns the verb to add to the script, or the reason why the user may not do it.
+    pub(super) fn resolve_verb(&self, requested: Verb, run: &Run) -> Result<Verb, Remark> {
+        let verb = self.verb_for(requested, run);
         let name = verb_name(&verb, &run.scenario().clients);
         match &self.permission {
             Permission::Nothing(remark) => Err(remark.clone()),
@@ -156,26 +158,26 @@ impl Controls {
         }
     }
 
-    /// A crash is `unplug` and an operation is `request`, unless a task does not name them. Homework is graded by its
-    /// own verbs, so it keeps them in the lab.
-    fn verb_for(&self, gesture: Verb, run: &Run) -> Verb {
-        let instant = match gesture.clone() {
+    /// Replaces `Crash` by `Unplug`, which also loses the messages that have not left the server, and `Operation` by
+    /// `Request`. Keeps the requested verb if the task forbids the replacement, or if homework allows only the original.
+    fn verb_for(&self, requested: Verb, run: &Run) -> Verb {
+        let replacement = match requested.clone() {
             Verb::Crash(nodes) => Verb::Unplug(nodes),
             Verb::Operation {
                 operation, node, ..
             } => Verb::Request { operation, node },
-            _ => return gesture,
+            _ => return requested,
         };
         let script = run.scenario();
-        let gesture_name = verb_name(&gesture, &script.clients);
-        let instant_name = verb_name(&instant, &script.clients);
+        let requested_name = verb_name(&requested, &script.clients);
+        let replacement_name = verb_name(&replacement, &script.clients);
 
         let is_allowed = if let Permission::Verbs(may) = &self.permission {
-            may.allows(instant_name)
+            may.allows(replacement_name)
         } else {
-            homework_allows(script, instant_name, gesture_name)
+            homework_allows(script, replacement_name, requested_name)
         };
-        if is_allowed { instant } else { gesture }
+        if is_allowed { replacement } else { requested }
     }
 }
 

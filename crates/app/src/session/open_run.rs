@@ -170,8 +170,8 @@ impl OpenRun {
 
 /// The acts that need several parts.
 impl OpenRun {
-    /// The picture holds a request without latency in flight for a moment. This delivers it, so that the effect of the next
-    /// act does not depend on the playback speed.
+    /// The playback may have stopped time to animate a request without latency. This delivers that request, so that the
+    /// effect of the next act does not depend on the playback speed.
     pub(crate) fn deliver_request(&mut self) {
         if self.teller.holds_request(&self.playback) {
             self.playback.playhead.finish_instant();
@@ -231,10 +231,11 @@ impl OpenRun {
         }
     }
 
-    /// Adds a step with this verb, if the place or the card allows it. Otherwise returns `false`, and a remark says why.
+    /// Adds a step with this verb, or with the one that [`Controls`] puts in its place. If the controls forbid it, this returns
+    /// `false`, and a remark says why.
     pub(crate) fn take_action(&mut self, verb: Verb) -> Result<bool, Obstacle> {
         let playback = &mut self.playback;
-        let verb = match playback.admit(verb) {
+        let verb = match playback.resolve_verb(verb) {
             Ok(verb) => {
                 self.client_choice
                     .with_client(verb, playback.run(), playback.has_lab_clients())
@@ -250,7 +251,7 @@ impl OpenRun {
         self.teller
             .note_action(playback.playhead.instant_request.take());
 
-        if actions::lacks_only_an_event(playback, &self.history) {
+        if actions::goal_counts_after_next_event(playback, &self.history) {
             playback.playhead.take_event();
         }
         if actions::needs_time(playback, &self.history) {

@@ -12,7 +12,7 @@ use crate::facts::{
 };
 use crate::narration::{FateQuestion, NamedWrite, write_at};
 use crate::observed::majority::log_end;
-use crate::observed::{Observers, OperationEntry, Period};
+use crate::observed::{ObservedRun, OperationEntry, Period};
 use crate::state::{Subject, Why};
 use crate::wording::{CauseNote, InWords, Principle, Reason, Several, TheClient, WriteName};
 
@@ -241,7 +241,7 @@ fn committed(why: &mut Reasoner<'_>, request: u64) -> Option<(OperationEntry, Pr
 }
 
 /// For a committed entry that no leader has counted in its own term.
-fn commit_in_fact(write: WriteName, entry: OperationEntry, run: Observers<'_>) -> Reason {
+fn commit_in_fact(write: WriteName, entry: OperationEntry, run: ObservedRun<'_>) -> Reason {
     if run.witness.is_committed_indirectly(entry.index) {
         Reason::CommittedIndirectly(write, entry.index, entry.term)
     } else {
@@ -250,7 +250,7 @@ fn commit_in_fact(write: WriteName, entry: OperationEntry, run: Observers<'_>) -
 }
 
 /// Says that a write which still waits is committed. `None` if it is not.
-pub(super) fn earlier_commit(request: u64, run: Observers<'_>) -> Option<Reason> {
+pub(super) fn earlier_commit(request: u64, run: ObservedRun<'_>) -> Option<Reason> {
     let entry = effective_entry(request, run).filter(|_| has_fates(run))?;
     let write = WriteName::of(&run.world.operation(request)?.operation);
 
@@ -264,7 +264,7 @@ pub(super) fn earlier_commit(request: u64, run: Observers<'_>) -> Option<Reason>
 
 /// Says that the newest write up to this index of a server's log may still be committed. `None` if it is committed, or if
 /// it can never be.
-pub(super) fn prospect(holder: NodeId, last: LogIndex, run: Observers<'_>) -> Option<Reason> {
+pub(super) fn prospect(holder: NodeId, last: LogIndex, run: ObservedRun<'_>) -> Option<Reason> {
     let holder = run.world.server(holder).filter(|_| has_fates(run))?;
     let (index, write) =
         recent_indices(last).find_map(|index| Some((index, write_at(holder, index)?)))?;
@@ -312,7 +312,7 @@ fn has_electable_log(server: &Server, world: &World) -> bool {
 }
 
 /// The same for a write whose entry is still in the log of the leader that appended it.
-fn prospect_of_request(request: u64, run: Observers<'_>) -> Option<Reason> {
+fn prospect_of_request(request: u64, run: ObservedRun<'_>) -> Option<Reason> {
     let EntryStanding::Open(entry) = EntryStanding::of(request, run.witness) else {
         return None;
     };

@@ -4,16 +4,16 @@ use flotilla_simulator::check::{Detail, failed_trial};
 use flotilla_simulator::sim::{Outcome, World};
 
 use super::Description;
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::state::{Subject, why};
 use crate::wording::{InWords, Reason};
 
 /// `None` if the copy does all that the check demands.
-pub(super) fn end_of_trial(run: Observers<'_>) -> Option<Reason> {
+pub(super) fn end_of_trial(run: ObservedRun<'_>) -> Option<Reason> {
     let mut witness = run.witness.clone();
     let (world, detail) = failed_trial(run.world, &mut |world| witness.observe(world))?;
 
-    let copy = Observers {
+    let copy = ObservedRun {
         world: &world,
         witness: &witness,
         ..run

@@ -17,7 +17,7 @@ use crate::facts::{
 use crate::narration::write_at;
 use crate::observed::majority::{configuration_at, configuration_of_commit, counted_for_commit};
 use crate::observed::{
-    Career, FaultKind, Initiator, Observers, Occasion, OperationEntry, Period, Reign, ReignEnd,
+    Career, FaultKind, Initiator, ObservedRun, Occasion, OperationEntry, Period, Reign, ReignEnd,
     Removal, RemovedBy, rules_of,
 };
 use crate::wording::{CauseNote, InWords, Principle, Reason, Several, Share, WriteName};
@@ -690,7 +690,7 @@ pub(super) fn heir_of<'a>(why: &Reasoner<'a>, index: LogIndex, term: Term) -> Op
 }
 
 /// `None` unless an overwritten entry can still go either way, and other servers store it.
-fn surviving_copies(entry: OperationEntry, run: Observers<'_>) -> Option<Reason> {
+fn surviving_copies(entry: OperationEntry, run: ObservedRun<'_>) -> Option<Reason> {
     let OperationEntry { index, term, .. } = entry;
     let holders = run
         .world

@@ -38,7 +38,7 @@ use reasoner::Reasoner;
 use crate::facts::{Holdup, NoWinnerCause};
 use crate::narration::Narration;
 pub use crate::narration::WhyQuestion;
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::state::{Explanation, Outlook, Subject, Why};
 use crate::wording::{Principle, Reason, WriteName};
 
@@ -80,7 +80,7 @@ pub struct Reasoning {
 }
 
 impl Reasoning {
-    pub(crate) fn of(target: &WhyTarget, run: Observers<'_>, narration: &Narration) -> Self {
+    pub(crate) fn of(target: &WhyTarget, run: ObservedRun<'_>, narration: &Narration) -> Self {
         let mut reasoner = Reasoner::new(run, narration);
         let subject = match *target {
             WhyTarget::Headline(ref question) => {

@@ -3,12 +3,12 @@
 use flotilla_simulator::sim::{ReadMode, SearchStatus, World};
 
 use crate::facts::{EntryStanding, Holdup, MissingResult, NoWinnerCause};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::wording::{Principle, Reason, RunningShare, TheClient};
 
 /// The obstacle, and the rule about it if that replaces the answer's own. `None` if neither the lack of a majority nor
 /// a cut is in the way.
-pub(super) fn of_request(number: u64, run: Observers<'_>) -> Option<(Reason, Option<Principle>)> {
+pub(super) fn of_request(number: u64, run: ObservedRun<'_>) -> Option<(Reason, Option<Principle>)> {
     let world = run.world;
     let raft = &world.config().raft;
     let record = world.operation(number)?;

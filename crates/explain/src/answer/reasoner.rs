@@ -9,7 +9,7 @@ use super::{Cause, Reasoning};
 use crate::facts::FailedTerms;
 use crate::narration::Narration;
 use crate::observed::{
-    Backlog, Career, FaultHistory, FaultKind, FaultPeriod, Initiator, Leadership, Observers,
+    Backlog, Career, FaultHistory, FaultKind, FaultPeriod, Initiator, Leadership, ObservedRun,
     Occasion, Period,
 };
 use crate::wording::{
@@ -20,7 +20,7 @@ use crate::wording::{
 const CAUSES_SHOWN: usize = 6;
 
 pub(super) struct Reasoner<'a> {
-    pub run: Observers<'a>,
+    pub run: ObservedRun<'a>,
     pub world: &'a World,
     pub leadership: &'a Leadership,
     pub faults: &'a FaultHistory,
@@ -43,7 +43,7 @@ struct Contact {
 }
 
 impl<'a> Reasoner<'a> {
-    pub(crate) fn new(run: Observers<'a>, narration: &'a Narration) -> Self {
+    pub(crate) fn new(run: ObservedRun<'a>, narration: &'a Narration) -> Self {
         Self {
             run,
             world: run.world,

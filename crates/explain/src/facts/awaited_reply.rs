@@ -3,7 +3,7 @@
 use flotilla_raft::{AppendResult, LogIndex, NodeId};
 use flotilla_simulator::sim::{LossCause, MessageHead, MessageSummary, Server, World};
 
-use crate::observed::{ExchangePart, Observers, RequestPurpose};
+use crate::observed::{ExchangePart, ObservedRun, RequestPurpose};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct AwaitedReply {
@@ -29,7 +29,7 @@ impl AwaitedReply {
         asker: NodeId,
         other: NodeId,
         index: LogIndex,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Option<Self> {
         let purpose = RequestPurpose::of(run.world.server(asker)?)?;
         let under_way = unfinished(asker, other, run.world).filter_map(|(head, whereabouts)| {

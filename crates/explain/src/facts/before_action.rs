@@ -6,7 +6,7 @@ use flotilla_simulator::sim::{OperationRecord, Server, World};
 use super::{
     FateChange, Holdup, MissingResult, WriteFate, current_leader, is_followed, last_press,
 };
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::observed::dry_run::in_reach;
 use crate::observed::majority::{configuration_at, log_end};
 
@@ -33,7 +33,7 @@ pub(crate) struct LeaderThreat {
 
 impl BeforeAction {
     /// Call this just before an action. `None` if that action belongs to the last one.
-    pub(crate) fn next(&self, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn next(&self, run: ObservedRun<'_>) -> Option<Self> {
         let world = run.world;
         if self.at == Some(world.now()) {
             return None;
@@ -68,7 +68,7 @@ impl BeforeAction {
     }
 
     /// `true` if the last action has sent this request, or has retried it.
-    pub(crate) fn has_sent(&self, request: u64, run: Observers<'_>) -> bool {
+    pub(crate) fn has_sent(&self, request: u64, run: ObservedRun<'_>) -> bool {
         last_press(request, run).is_some_and(|press| self.precedes(press.at))
     }
 
@@ -103,7 +103,7 @@ fn is_under_way(write: &OperationRecord, world: &World) -> bool {
         && Holdup::of(write.number, world).is_none()
 }
 
-fn committed_configuration(run: Observers<'_>) -> Configuration {
+fn committed_configuration(run: ObservedRun<'_>) -> Configuration {
     let newest = run
         .world
         .servers()

@@ -13,7 +13,7 @@ use flotilla_simulator::check::Count;
 use flotilla_simulator::sim::World;
 
 use super::present_fault::direction;
-use crate::observed::{FaultKind, FaultPeriod, Observers, Period, is_slow, is_slow_link};
+use crate::observed::{FaultKind, FaultPeriod, ObservedRun, Period, is_slow, is_slow_link};
 use crate::wording::{CauseNote, LinkDirection};
 
 /// An absence is explained once faults cover all but this part of its period. A period without heartbeats, for
@@ -194,7 +194,7 @@ fn on_link(from: NodeId, to: NodeId) -> impl Iterator<Item = FaultKind> {
 }
 
 /// `true` for a delay that is too short to disturb an election.
-fn is_slight(fault: &FaultPeriod, run: Observers<'_>) -> bool {
+fn is_slight(fault: &FaultPeriod, run: ObservedRun<'_>) -> bool {
     match fault.note {
         CauseNote::SlowNetwork(time) | CauseNote::SlowLink(_, _, time) => {
             !is_slow_link(time, run.world)
@@ -231,7 +231,7 @@ pub(crate) struct BlamedFaults<'a> {
 }
 
 /// The faults that lay on a route in its period.
-pub(crate) fn suspects<'a>(run: Observers<'a>, route: MessageRoute) -> Vec<FaultOnRoute<'a>> {
+pub(crate) fn suspects<'a>(run: ObservedRun<'a>, route: MessageRoute) -> Vec<FaultOnRoute<'a>> {
     let faults = &run.chronicle.faults;
     let mut found = Vec::new();
     for receiver in route.receivers.iter() {
@@ -347,12 +347,12 @@ fn gain(action: &[FaultOnRoute<'_>], unexplained: &[Unexplained]) -> u64 {
 }
 
 impl<'a> BlamedFaults<'a> {
-    pub(crate) fn on(run: Observers<'a>, route: MessageRoute) -> Self {
+    pub(crate) fn on(run: ObservedRun<'a>, route: MessageRoute) -> Self {
         Self::among(suspects(run, route), run, route)
     }
 
     /// Prefers the earliest barriers that prevent a quorum. Others account only for the servers that these leave out.
-    pub(crate) fn against(quorum: Count, run: Observers<'a>, route: MessageRoute) -> Self {
+    pub(crate) fn against(quorum: Count, run: ObservedRun<'a>, route: MessageRoute) -> Self {
         let mut all = suspects(run, route);
         all.retain(|suspect| route.is_barrier(suspect.fault));
         let every_barrier = Self {
@@ -367,7 +367,7 @@ impl<'a> BlamedFaults<'a> {
         Self::among(all, run, route)
     }
 
-    fn among(suspects: Vec<FaultOnRoute<'a>>, run: Observers<'a>, route: MessageRoute) -> Self {
+    fn among(suspects: Vec<FaultOnRoute<'a>>, run: ObservedRun<'a>, route: MessageRoute) -> Self {
         let places = route.receivers.iter().last().map_or(0, |id| id.index() + 1);
         let mut unexplained =
             Vec::from_iter((0..places).map(|_| Unexplained::all_of(route.period)));
@@ -442,7 +442,11 @@ impl<'a> BlamedFaults<'a> {
     }
 
     /// Tells in which directions a link was slow or lossy. Other faults have no direction.
-    pub(crate) fn direction(&self, blamed: FaultOnRoute<'_>, run: Observers<'_>) -> LinkDirection {
+    pub(crate) fn direction(
+        &self,
+        blamed: FaultOnRoute<'_>,
+        run: ObservedRun<'_>,
+    ) -> LinkDirection {
         let FaultOnRoute { receiver, fault } = blamed;
         let MessageRoute { sender, period, .. } = self.route;
         let on_link = match fault.kind {

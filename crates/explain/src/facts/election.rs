@@ -7,7 +7,7 @@ use flotilla_simulator::sim::{Flight, Server, SpanRange, World};
 use super::present_fault::{longest_timeout, timely_voters};
 use super::{reach, time_for_vote};
 use crate::observed::majority::log_end;
-use crate::observed::{Observers, Witness};
+use crate::observed::{ObservedRun, Witness};
 
 /// Number of failed terms that are remembered.
 const TERMS_KEPT: usize = 4;
@@ -361,7 +361,7 @@ impl FailedTerms {
     }
 
     /// Judges a term after one of its replies, and returns its standing if it has failed. Only a refusal is judged again.
-    pub(crate) fn judge(&mut self, term: Term, run: Observers<'_>) -> Option<ElectionStanding> {
+    pub(crate) fn judge(&mut self, term: Term, run: ObservedRun<'_>) -> Option<ElectionStanding> {
         if matches!(
             self.get(term),
             Some(ElectionStanding::Split(_) | ElectionStanding::Outvoted(_))
@@ -386,7 +386,7 @@ impl FailedTerms {
 }
 
 /// The candidate that was given enough votes in this term, and has moved on before they arrived.
-fn outvoting_rival(asking: NodeSet, term: Term, run: Observers<'_>) -> Option<NodeId> {
+fn outvoting_rival(asking: NodeSet, term: Term, run: ObservedRun<'_>) -> Option<NodeId> {
     let mut ballots = run.chronicle.leadership.ballots(term).into_iter();
     ballots
         .find(|ballot| ballot.votes.is_quorum() && !asking.contains(ballot.candidate))
@@ -394,7 +394,7 @@ fn outvoting_rival(asking: NodeSet, term: Term, run: Observers<'_>) -> Option<No
 }
 
 /// Adds the voters within reach that have spent their votes of this term on themselves, and have moved on since.
-fn with_former_rivals(asking: NodeSet, term: Term, run: Observers<'_>) -> NodeSet {
+fn with_former_rivals(asking: NodeSet, term: Term, run: ObservedRun<'_>) -> NodeSet {
     let ballots = run.chronicle.leadership.ballots(term);
     let candidates = NodeSet::from_iter(ballots.iter().map(|ballot| ballot.candidate));
 

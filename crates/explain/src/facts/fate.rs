@@ -7,7 +7,7 @@ use flotilla_simulator::sim::{
 };
 
 use super::{EntryStanding, current_leader, is_committed};
-use crate::observed::{Observers, OperationEntry};
+use crate::observed::{ObservedRun, OperationEntry};
 
 /// The first one that holds is the write's fate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,7 +44,7 @@ impl WriteFate {
 }
 
 /// A fate rests on Raft's guarantees. Under a load, the run forgets attempts.
-pub(crate) fn has_fates(run: Observers<'_>) -> bool {
+pub(crate) fn has_fates(run: ObservedRun<'_>) -> bool {
     let world = run.world;
     !world.under_load()
         && !world.is_trace()
@@ -54,7 +54,7 @@ pub(crate) fn has_fates(run: Observers<'_>) -> bool {
 
 impl FateChange {
     /// The same as [`Self::of`] for all the user's writes that the run remembers.
-    pub(crate) fn of_all(run: Observers<'_>) -> impl Iterator<Item = (&OperationRecord, Self)> {
+    pub(crate) fn of_all(run: ObservedRun<'_>) -> impl Iterator<Item = (&OperationRecord, Self)> {
         run.world.requests().filter_map(move |number| {
             let write = run.world.operation(number)?;
             Some((write, Self::of(write, run)?))
@@ -62,7 +62,7 @@ impl FateChange {
     }
 
     /// Assumes [`has_fates`]. `None` for a read, for a failed comparison, and where the run cannot tell.
-    pub(crate) fn of(write: &OperationRecord, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn of(write: &OperationRecord, run: ObservedRun<'_>) -> Option<Self> {
         let entry = match EntryStanding::of(write.number, run.witness) {
             EntryStanding::Forgotten => return None,
             EntryStanding::NotAppended => None,
@@ -86,7 +86,7 @@ impl FateChange {
     }
 }
 
-fn of_saved(saved: Time, entry: OperationEntry, run: Observers<'_>) -> (WriteFate, Time) {
+fn of_saved(saved: Time, entry: OperationEntry, run: ObservedRun<'_>) -> (WriteFate, Time) {
     let leadership = &run.chronicle.leadership;
     if let Some((_, crash)) = leadership.losses.last_crash
         && saved <= crash.at
@@ -101,8 +101,8 @@ fn of_saved(saved: Time, entry: OperationEntry, run: Observers<'_>) -> (WriteFat
     (WriteFate::Saved, saved)
 }
 
-fn of_taken(write: &OperationRecord, run: Observers<'_>) -> WriteFate {
-    let Observers { world, witness, .. } = run;
+fn of_taken(write: &OperationRecord, run: ObservedRun<'_>) -> WriteFate {
+    let ObservedRun { world, witness, .. } = run;
     let attempts = || witness.entries_of(write.number).flatten();
     let verdicts = || attempts().map(|entry| is_committed(entry.index, entry.term, witness));
 
@@ -118,7 +118,7 @@ fn of_taken(write: &OperationRecord, run: Observers<'_>) -> WriteFate {
 }
 
 /// The replaced leader that stores an attempt at a write. `None` if the current leader stores one, and so can commit it.
-pub(crate) fn old_leader_with(write: u64, run: Observers<'_>) -> Option<NodeId> {
+pub(crate) fn old_leader_with(write: u64, run: ObservedRun<'_>) -> Option<NodeId> {
     let stores = |server: &Server| {
         let mut attempts = run.witness.entries_of(write).flatten();
         attempts.any(|entry| server.log().term_at(entry.index) == Some(entry.term))
@@ -146,7 +146,7 @@ fn is_under_way(write: &OperationRecord, world: &World) -> bool {
 }
 
 /// The last of these: the append, the replacement and the end of its leader, the commit of its index, and its removal.
-fn last_change(entry: OperationEntry, run: Observers<'_>) -> Time {
+fn last_change(entry: OperationEntry, run: ObservedRun<'_>) -> Time {
     let reign = run.chronicle.leadership.reign_in(entry.term);
     let replaced = reign.and_then(|reign| Some(reign.rival.as_ref()?.won.at));
     let ended = reign.and_then(|reign| Some(reign.end.as_ref()?.0.at));

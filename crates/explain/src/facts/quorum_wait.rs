@@ -13,7 +13,7 @@ use flotilla_simulator::check::Count;
 use super::blame::{
     BlamedFaults, FaultOnRoute, MessageRoute, stops_messages, stops_replies, suspects,
 };
-use crate::observed::{FaultKind, FaultPeriod, Observers, Period};
+use crate::observed::{FaultKind, FaultPeriod, ObservedRun, Period};
 use crate::wording::CauseNote;
 
 const FOREVER: Span = Span(u64::MAX);
@@ -28,7 +28,7 @@ struct QuorumWait {
 
 impl BlamedFaults<'_> {
     /// Keeps the fewest actions that hold up a quorum for as long as all of them do. Grave and early ones stay.
-    pub(crate) fn deciding(self, quorum: Count, run: Observers<'_>) -> Self {
+    pub(crate) fn deciding(self, quorum: Count, run: ObservedRun<'_>) -> Self {
         let wait = QuorumWait {
             route: self.route,
             quorum,
@@ -115,7 +115,7 @@ impl QuorumWait {
 }
 
 /// The fewest actions that keep the largest group of working voters as small as it is now. Crashes stay before cuts.
-pub(crate) fn dividing_faults<'a>(voters: NodeSet, run: Observers<'a>) -> Vec<&'a FaultPeriod> {
+pub(crate) fn dividing_faults<'a>(voters: NodeSet, run: ObservedRun<'a>) -> Vec<&'a FaultPeriod> {
     let now = Period::instant(run.world.now());
     let barriers_of = |sender| {
         let poll = MessageRoute::poll(sender, voters, now);

@@ -11,7 +11,7 @@ use flotilla_simulator::sim::{
 };
 
 use super::SEARCHED_MAX;
-use crate::observed::{Observers, Occasion, OperationEntry, Removal, Witness};
+use crate::observed::{ObservedRun, Occasion, OperationEntry, Removal, Witness};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RequestStanding {
@@ -89,7 +89,7 @@ impl MissingResult {
 }
 
 impl RequestStanding {
-    pub(crate) fn of(number: u64, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn of(number: u64, run: ObservedRun<'_>) -> Option<Self> {
         Some(Self {
             entry: EntryStanding::of(number, run.witness),
             heard: ClientKnowledge::of(run.world.operation(number)?, run),
@@ -142,7 +142,7 @@ pub(crate) fn is_committed(index: LogIndex, term: Term, witness: &Witness) -> Op
 }
 
 impl ClientKnowledge {
-    pub(crate) fn of(record: &OperationRecord, run: Observers<'_>) -> Self {
+    pub(crate) fn of(record: &OperationRecord, run: ObservedRun<'_>) -> Self {
         let number = record.number;
         match &record.outcome {
             Outcome::Ok(Response::Value(value) | Response::Mismatch(value))
@@ -171,7 +171,7 @@ fn is_saved(record: &OperationRecord) -> bool {
     !record.operation.is_read() && matches!(record.outcome, Outcome::Ok(_))
 }
 
-fn is_lost(operation: u64, run: Observers<'_>) -> bool {
+fn is_lost(operation: u64, run: ObservedRun<'_>) -> bool {
     let mut entries = run.witness.entries_of(operation).peekable();
     entries.peek().is_some()
         && entries.all(|entry| entry.is_some_and(|entry| is_gone(entry, run.world)))
@@ -199,7 +199,7 @@ fn is_gone(entry: OperationEntry, world: &World) -> bool {
 /// For a stale read, the latest write of its key that was saved before it began.
 pub(crate) fn missed_write<'a>(
     read: &OperationRecord,
-    run: Observers<'a>,
+    run: ObservedRun<'a>,
 ) -> Option<&'a OperationRecord> {
     if !run.monitor.stale_reads().contains(&read.number) {
         return None;
@@ -212,7 +212,7 @@ pub(crate) fn missed_write<'a>(
 /// the log shows their order.
 pub(crate) fn unapplied_write<'a>(
     read: &OperationRecord,
-    run: Observers<'a>,
+    run: ObservedRun<'a>,
 ) -> Option<&'a OperationRecord> {
     saved_before(read, run).find(|write| had_not_applied(read, write, run))
 }
@@ -221,7 +221,7 @@ pub(crate) fn unapplied_write<'a>(
 pub(crate) fn had_not_applied(
     read: &OperationRecord,
     write: &OperationRecord,
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> bool {
     run.chronicle.replier(read.number, run.world).is_some_and(|replier| {
 let standing = EntryStanding::of(write.number, run.witness);
@@ -231,7 +231,7 @@ matches!(standing, EntryStanding::Committed(entry) if entry.index > replier.comm
 
 fn saved_before<'a>(
     read: &OperationRecord,
-    run: Observers<'a>,
+    run: ObservedRun<'a>,
 ) -> impl Iterator<Item = &'a OperationRecord> {
     (1..read.number)
         .rev()
@@ -247,7 +247,7 @@ fn saved_before<'a>(
 /// A write of a read's key that the read has not seen, and did not have to. A saved one is preferred, because it surprises more.
 pub(crate) fn overlapping_write<'a>(
     read: &OperationRecord,
-    run: Observers<'a>,
+    run: ObservedRun<'a>,
 ) -> Option<&'a OperationRecord> {
     let Outcome::Ok(Response::Value(found)) = &read.outcome else {
         return None;
@@ -282,9 +282,9 @@ pub(crate) fn overlapping_write<'a>(
 /// A later press for the same key, which was saved while this write was open, and whose entry comes first in the log.
 pub(crate) fn overtaking_write<'a>(
     write: &OperationRecord,
-    run: Observers<'a>,
+    run: ObservedRun<'a>,
 ) -> Option<&'a OperationRecord> {
-    let Observers { world, witness, .. } = run;
+    let ObservedRun { world, witness, .. } = run;
     let committed = |number| {
         let entries = witness.entries_of(number).flatten();
         entries
@@ -306,7 +306,7 @@ pub(crate) fn overtaking_write<'a>(
 }
 
 /// The committed entry with which a saved write took effect. The later ones are retries.
-pub(crate) fn effective_entry(request: u64, run: Observers<'_>) -> Option<OperationEntry> {
+pub(crate) fn effective_entry(request: u64, run: ObservedRun<'_>) -> Option<OperationEntry> {
     let witness = run.witness;
     let entries = witness.entries_of(request).flatten();
     let committed =
@@ -321,7 +321,7 @@ pub(crate) fn effective_entry(request: u64, run: Observers<'_>) -> Option<Operat
 }
 
 /// `true` for a saved write that had taken effect before its last attempt.
-pub(crate) fn is_recognised_retry(write: &OperationRecord, run: Observers<'_>) -> bool {
+pub(crate) fn is_recognised_retry(write: &OperationRecord, run: ObservedRun<'_>) -> bool {
     if let Some(trail) = run.world.trail(write.number) {
         return trail.was_already_saved;
     }
@@ -342,7 +342,7 @@ pub(crate) fn has_lost_result(record: &OperationRecord, world: &World) -> bool {
 }
 
 /// The action that has sent a request, or the last one that has retried it.
-pub(crate) fn last_press(request: u64, run: Observers<'_>) -> Option<Occasion> {
+pub(crate) fn last_press(request: u64, run: ObservedRun<'_>) -> Option<Occasion> {
     let retry = run.chronicle.last_retry(request);
     retry.or_else(|| run.chronicle.request(request))
 }
@@ -364,7 +364,7 @@ pub(crate) fn is_overwritten_copy(
     entry: OperationEntry,
     server: &Server,
     deleted: RangeInclusive<LogIndex>,
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> bool {
     // By Log Matching, it had all earlier entries of the term with which its log ended.
     let (last_term, _) = run.chronicle.backlogs.of(server.id()).previous_end;

@@ -4,7 +4,7 @@ use flotilla_raft::{NodeId, Payload, Span, Term};
 use flotilla_simulator::sim::{OperationRecord, RegionName, World};
 
 use super::effective_entry;
-use crate::observed::{Observers, Witness};
+use crate::observed::{ObservedRun, Witness};
 
 /// A follower's confirmation of the leader's newest entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -73,7 +73,7 @@ pub struct WriteTime {
 
 impl WriteTime {
     /// `None` without regions.
-    pub(crate) fn of(write: &OperationRecord, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn of(write: &OperationRecord, run: ObservedRun<'_>) -> Option<Self> {
         let regions = &run.world.config().regions;
         let entry = effective_entry(write.number, run)?;
         let commit = run.witness.commit(entry.index);

@@ -10,7 +10,7 @@ use super::{HeadlineQuestion, LastingNews, Situation, WaitingRequest, WhyQuestio
 use crate::facts::{BeforeAction, changed_members, team};
 use crate::observed::dry_run::in_reach;
 use crate::observed::majority::{configuration_at, log_end};
-use crate::observed::{Observers, ReignEnd};
+use crate::observed::{ObservedRun, ReignEnd};
 use crate::wording::{Capital, Several, TheClient, quoted};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -78,7 +78,7 @@ impl ActionResult {
     pub(super) fn of(
         situation: &Situation,
         past: ActionPast<'_>,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Option<Self> {
         let waiting = || WaitingRequest::of(situation, past.before, run).map(Self::Waiting);
         if let Some(foremost) = Self::of_damage(past).or_else(waiting) {
@@ -176,7 +176,7 @@ impl ReadResult {
 }
 
 impl ServerResult {
-    fn of(leader: &Server, before: &BeforeAction, run: Observers<'_>) -> Option<Self> {
+    fn of(leader: &Server, before: &BeforeAction, run: ObservedRun<'_>) -> Option<Self> {
         let world = run.world;
         if !before.exists() {
             return None;
@@ -188,7 +188,7 @@ impl ServerResult {
             .or_else(|| Self::of_restarts(leader, before.down, world))
     }
 
-    fn of_deposal(leader: &Server, before: &BeforeAction, run: Observers<'_>) -> Option<Self> {
+    fn of_deposal(leader: &Server, before: &BeforeAction, run: ObservedRun<'_>) -> Option<Self> {
         let threat = before.threat?;
         let reign = run.chronicle.leadership.reign_in(threat.term)?;
         let back = threat.ahead.intersection(team(leader, run.world));
@@ -201,7 +201,7 @@ impl ServerResult {
         ))
     }
 
-    fn of_members(leader: &Server, old: Configuration, run: Observers<'_>) -> Option<Self> {
+    fn of_members(leader: &Server, old: Configuration, run: ObservedRun<'_>) -> Option<Self> {
         let new = run.world.configuration_of(leader);
         let is_committed = new == configuration_at(run.world, leader, leader.commit_index());
         let changed = changed_members(old, new);
@@ -225,7 +225,7 @@ impl ServerResult {
         })
     }
 
-    fn of_load(leader: &Server, run: Observers<'_>) -> Option<Self> {
+    fn of_load(leader: &Server, run: ObservedRun<'_>) -> Option<Self> {
         let load = run.world.load()?;
         if are_clients_stalled(leader, run.world) {
             return None;
@@ -285,7 +285,7 @@ fn are_clients_stalled(leader: &Server, world: &World) -> bool {
 }
 
 /// `true` until the clients of a load have worked off the operations that were waiting at its last skip.
-fn are_clients_skipping(run: Observers<'_>) -> bool {
+fn are_clients_skipping(run: ObservedRun<'_>) -> bool {
     let world = run.world;
     let clients = (0..).map_while(|number| world.client(ClientId(number)));
     let mut awaited = clients.filter_map(|client| world.operation(client.current()?));

@@ -11,7 +11,7 @@ use itertools::join;
 use super::Sentence;
 use super::happenings::{of_operation, operation_text};
 use crate::facts::holders;
-use crate::observed::{Observers, rules_of};
+use crate::observed::{ObservedRun, rules_of};
 use crate::wording::{Line, Needed, ServerGroup, Share, client_name, event_line};
 
 /// A sentence shows at most this many entries from the end of a log.
@@ -54,7 +54,7 @@ fn decision(server: &Server, rule: &Rule) -> Option<Sentence> {
 }
 
 /// The deed that a stop of *Step* may tell. Under load, the waves of messages never end, and only commits have stops.
-pub(super) fn for_step(id: NodeId, rule: &Rule, run: Observers<'_>) -> Option<Sentence> {
+pub(super) fn for_step(id: NodeId, rule: &Rule, run: ObservedRun<'_>) -> Option<Sentence> {
     if !matches!(rule, Rule::LeaderCommit { .. }) && run.world.under_load() {
         return None;
     }
@@ -313,7 +313,7 @@ fn rejection(head: MessageHead) -> Option<Line> {
 }
 
 /// The sentence for the arrival of a message that a step has delayed. `None` if a deed of its receiver tells more.
-pub(super) fn of_delayed(head: MessageHead, run: Observers<'_>) -> Option<Line> {
+pub(super) fn of_delayed(head: MessageHead, run: ObservedRun<'_>) -> Option<Line> {
     let world = run.world;
     if world.under_load()
         || rules_of(head.to, world).any(|rule| for_step(head.to, rule, run).is_some())
@@ -342,7 +342,7 @@ pub(super) fn of_delayed(head: MessageHead, run: Observers<'_>) -> Option<Line> 
 }
 
 /// The sentence for a copy that puts an election off, because its sender no longer leads.
-pub(super) fn of_copy(head: MessageHead, run: Observers<'_>) -> Option<Line> {
+pub(super) fn of_copy(head: MessageHead, run: ObservedRun<'_>) -> Option<Line> {
     let world = run.world;
     run.chronicle.copies.arrived_at(head.to, world.now())?;
     let puts_off = matches!(head.says, MessageSummary::AppendEntries { .. })

@@ -4,7 +4,7 @@ use flotilla_raft::{NodeId, NodeSet, Rule, Span, Term, Time};
 use flotilla_simulator::sim::{Happening, Server, World};
 
 use crate::facts::{NoWinnerCause, current_leader, running_servers};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::state::election_loop;
 use crate::wording::ElectionLoopCause;
 
@@ -29,7 +29,7 @@ impl ElectionLoopWatch {
     #[inline]
     pub(super) fn observe(
         &mut self,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
         is_action: bool,
     ) -> Option<ElectionLoopCause> {
         // Nearly all events come in calm times, and must cost nothing here.
@@ -40,7 +40,7 @@ impl ElectionLoopWatch {
         self.follow(run, is_action)
     }
 
-    fn follow(&mut self, run: Observers<'_>, is_action: bool) -> Option<ElectionLoopCause> {
+    fn follow(&mut self, run: ObservedRun<'_>, is_action: bool) -> Option<ElectionLoopCause> {
         let world = run.world;
         match world.happenings().first() {
             // A request changes nothing for the elections. Any other action may.
@@ -63,7 +63,7 @@ impl ElectionLoopWatch {
     }
 
     /// `None` unless the server's timeout begins another troubled term.
-    fn count(&mut self, server: &Server, run: Observers<'_>) -> Option<()> {
+    fn count(&mut self, server: &Server, run: ObservedRun<'_>) -> Option<()> {
         let world = run.world;
         // A lesson may ask for the cause, random faults and intermittent links change it, and a recorded run does not show it.
         if run.is_lesson
@@ -133,7 +133,7 @@ fn has_supported_leader(world: &World) -> bool {
     })
 }
 
-fn has_lasting_leader(run: Observers<'_>) -> bool {
+fn has_lasting_leader(run: ObservedRun<'_>) -> bool {
     let world = run.world;
     let is_old = current_leader(world).is_some_and(|leader| {
         let election = run.witness.election(leader.id());

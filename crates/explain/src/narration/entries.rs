@@ -16,7 +16,7 @@ use crate::facts::{
     running_servers,
 };
 use crate::observed::majority::configuration_of_commit;
-use crate::observed::{Observers, OperationEntry, Witness};
+use crate::observed::{ObservedRun, OperationEntry, Witness};
 pub(super) use crate::wording::shortened;
 use crate::wording::{
     EntryName, InWords, Line, ServerGroup, Share, TheClient, WriteName, short_form,
@@ -26,8 +26,8 @@ use crate::wording::{
 const ENTRIES_MAX: u64 = 64;
 
 /// Returns a line about an entry, with the entry's term.
-pub(super) fn of_entry(happening: &Happening, run: Observers<'_>) -> Option<(Line, Term)> {
-    let Observers { world, witness, .. } = run;
+pub(super) fn of_entry(happening: &Happening, run: ObservedRun<'_>) -> Option<(Line, Term)> {
+    let ObservedRun { world, witness, .. } = run;
     match *happening {
         Happening::Rule(node, Rule::TruncateConflict { first, .. }) if world.has_only_deleted() => {
             Some((Line::RecordedRemoval(node, first), Term::ZERO))
@@ -154,9 +154,9 @@ fn spread(mut holders: NodeSet, world: &World) -> NodeSet {
 fn removed_own(
     node: NodeId,
     (first, last): (LogIndex, LogIndex),
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> Option<(Line, Term)> {
-    let Observers { world, witness, .. } = run;
+    let ObservedRun { world, witness, .. } = run;
     for record in uncommitted_operations(run) {
         let taken: Vec<OperationEntry> = witness.entries_of(record.number).flatten().collect();
         // The node may have lost the entry earlier, and had another one in its place.
@@ -193,7 +193,7 @@ fn removed_own(
 fn removed_copies(
     follower: &Server,
     (first, last): (LogIndex, LogIndex),
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> Option<(Line, Term)> {
     let world = run.world;
     if world.under_load() || !run.is_correct_and_safe() {
@@ -223,13 +223,13 @@ fn removed_copies(
 }
 
 /// The latest operations, without those that have a committed entry.
-fn uncommitted_operations(run: Observers<'_>) -> impl Iterator<Item = &OperationRecord> {
+fn uncommitted_operations(run: ObservedRun<'_>) -> impl Iterator<Item = &OperationRecord> {
     let latest = recent_operations(run.world);
     latest.filter(move |record| lasting_entry(record, run).is_none())
 }
 
 /// The committed entry of an operation. It lasts only as long as Raft's guarantees hold.
-fn lasting_entry(record: &OperationRecord, run: Observers<'_>) -> Option<OperationEntry> {
+fn lasting_entry(record: &OperationRecord, run: ObservedRun<'_>) -> Option<OperationEntry> {
     match EntryStanding::of(record.number, run.witness) {
         EntryStanding::Committed(entry) if run.is_correct_and_safe() => Some(entry),
         _ => None,
@@ -237,7 +237,7 @@ fn lasting_entry(record: &OperationRecord, run: Observers<'_>) -> Option<Operati
 }
 
 /// The line for a server that has just deleted a further entry of a committed write.
-pub(super) fn removed_spare(happening: &Happening, run: Observers<'_>) -> Option<Line> {
+pub(super) fn removed_spare(happening: &Happening, run: ObservedRun<'_>) -> Option<Line> {
     let Happening::Rule(node, Rule::TruncateConflict { first, last }) = *happening else {
         return None;
     };
@@ -296,9 +296,9 @@ pub(super) fn unnoticed_commit(world: &World, witness: &Witness) -> Option<(Line
 pub(super) fn on_majority_in_vain(
     leader: &Server,
     last: LogIndex,
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> Option<(Line, Term)> {
-    let Observers { world, witness, .. } = run;
+    let ObservedRun { world, witness, .. } = run;
     if world.under_load() || !world.config().raft.policy.is_correct() {
         return None;
     }
@@ -366,7 +366,7 @@ fn committed(
 }
 
 /// The index of the command that [`committed`] names.
-pub(super) fn index_of_commit(happening: &Happening, run: Observers<'_>) -> Option<LogIndex> {
+pub(super) fn index_of_commit(happening: &Happening, run: ObservedRun<'_>) -> Option<LogIndex> {
     let Happening::Rule(node, Rule::LeaderCommit { old, new }) = *happening else {
         return None;
     };
@@ -407,7 +407,7 @@ pub(super) fn learned(
     old: LogIndex,
     new: LogIndex,
     last: &Sentence,
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> Option<(Sentence, Term)> {
     let Sentence::Line(
         Line::Committed(told, ..) | Line::CommitsAlone(told) | Line::FollowersLearn(_, told, _),

@@ -5,7 +5,7 @@ use flotilla_simulator::sim::{Happening, Outcome};
 
 use super::requests::lost_writes;
 use crate::facts::{FateChange, WriteFate, has_fates, reach, recent_operations, running_servers};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::observed::majority::newest_configuration;
 use crate::wording::Line;
 
@@ -17,7 +17,7 @@ pub(super) struct GoneWrites {
 }
 
 impl GoneWrites {
-    pub(super) fn of_event(&mut self, run: Observers<'_>) -> Vec<Line> {
+    pub(super) fn of_event(&mut self, run: ObservedRun<'_>) -> Vec<Line> {
         let world = run.world;
         if world.under_load() || !world.happenings().iter().any(may_end_write) || !has_fates(run) {
             return Vec::new();
@@ -56,7 +56,7 @@ impl GoneWrites {
 }
 
 /// `true` if a server that a leader can repair still stores an attempt.
-fn awaits_overwrite(write: u64, run: Observers<'_>) -> bool {
+fn awaits_overwrite(write: u64, run: ObservedRun<'_>) -> bool {
     let world = run.world;
     let members = newest_configuration(world).members();
     let mut repairable = running_servers(world)

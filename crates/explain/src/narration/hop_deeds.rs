@@ -4,7 +4,7 @@ use flotilla_raft::{NodeId, NodeSet, Rule, Term};
 use flotilla_simulator::sim::Happening;
 
 use super::{Sentence, Utterance, deeds};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::wording::{Line, Several};
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -32,7 +32,7 @@ impl HopDeeds {
     }
 
     /// Notes the world's last event, whose hop began after the event `began`.
-    pub(super) fn observe(&mut self, run: Observers<'_>, began: u64) {
+    pub(super) fn observe(&mut self, run: ObservedRun<'_>, began: u64) {
         for happening in run.world.happenings() {
             let Happening::Rule(node, rule) = happening else {
                 continue;

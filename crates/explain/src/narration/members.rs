@@ -7,7 +7,7 @@ use flotilla_simulator::sim::{Happening, Server, World};
 use super::{Sentence, names, translated};
 use crate::facts::{ChangeStanding, current_leader, lack_nothing, team};
 use crate::observed::majority::configuration_at;
-use crate::observed::{Observers, Witness};
+use crate::observed::{ObservedRun, Witness};
 use crate::wording::{InWords, Line, Needed, Several, Share};
 
 pub(super) fn of_rule(
@@ -85,7 +85,7 @@ pub(super) fn committed(
 }
 
 /// Names the changes that a crash or the end of a leader's office has just taken away.
-pub(super) fn dropped(id: NodeId, run: Observers<'_>) -> Option<Sentence> {
+pub(super) fn dropped(id: NodeId, run: ObservedRun<'_>) -> Option<Sentence> {
     let ChangeStanding::LostWithLeader(changes) =
         ChangeStanding::at(run.world.server(id)?, run.world, run.witness)?
     else {
@@ -96,7 +96,7 @@ pub(super) fn dropped(id: NodeId, run: Observers<'_>) -> Option<Sentence> {
 }
 
 /// Says why a leader cannot finish its membership change. `None` if it has none, or if nothing is in the way.
-pub(super) fn stuck_at(leader: &Server, run: Observers<'_>) -> Option<Line> {
+pub(super) fn stuck_at(leader: &Server, run: ObservedRun<'_>) -> Option<Line> {
     match ChangeStanding::at(leader, run.world, run.witness)? {
         ChangeStanding::UnderWay { possible, .. } => (!possible.is_quorum())
             .then(|| Line::ChangeStuck(leader.id(), Share(possible), Needed(possible))),

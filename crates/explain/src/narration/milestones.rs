@@ -15,7 +15,7 @@ use crate::facts::{
     ClientKnowledge, ElectionStanding, FailedTerms, MissingResult, OpenChanges, current_leader,
     overtaking_write, team,
 };
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::wording::{Capital, Line, Several, Share, TheClient, on_one_line, quoted};
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -31,7 +31,7 @@ pub(super) struct MilestoneWatch {
 
 impl MilestoneWatch {
     /// The sentences for the world's last event. A recorded run has none.
-    pub(super) fn of_event(&mut self, run: Observers<'_>) -> Vec<Sentence> {
+    pub(super) fn of_event(&mut self, run: ObservedRun<'_>) -> Vec<Sentence> {
         let world = run.world;
         let mut told = Vec::new();
         if world.is_trace() {
@@ -139,7 +139,7 @@ impl MilestoneWatch {
         told
     }
 
-    fn failed_term(&mut self, term: Term, run: Observers<'_>) -> Option<Line> {
+    fn failed_term(&mut self, term: Term, run: ObservedRun<'_>) -> Option<Line> {
         match self.failed_terms.judge(term, run)? {
             ElectionStanding::Split(candidates) => Some(Line::SplitVote(term, Several(candidates))),
             ElectionStanding::Outvoted(rival) => Some(Line::VotesStayAway(rival, term)),
@@ -170,7 +170,7 @@ fn regained_majority(world: &World) -> Option<Line> {
 }
 
 /// Gives the reason if the event has a sentence with one.
-fn step_down(node: NodeId, run: Observers<'_>) -> Sentence {
+fn step_down(node: NodeId, run: ObservedRun<'_>) -> Sentence {
     let with_reason = run
         .world
         .happenings()
@@ -189,7 +189,7 @@ fn step_down(node: NodeId, run: Observers<'_>) -> Sentence {
 }
 
 /// The sentence for a request that has just ended.
-fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
+fn reply(record: &OperationRecord, run: ObservedRun<'_>) -> Option<Sentence> {
     let what = happenings::operation_text(record);
     let is_read = record.operation.is_read();
     let client = TheClient::of(record.number, run.world);
@@ -219,7 +219,7 @@ fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
 }
 
 /// The sentence for a write that has succeeded.
-fn saved(record: &OperationRecord, run: Observers<'_>) -> Option<Line> {
+fn saved(record: &OperationRecord, run: ObservedRun<'_>) -> Option<Line> {
     let number = record.number;
     let write = short_form(&record.operation);
     if let Some(later) = overtaking_write(record, run) {

@@ -64,7 +64,7 @@ use crate::facts::{
     ElectionStanding, FailedTerms, Holdup, current_leader, is_followed, last_press,
 };
 use crate::observed::hops::Hops;
-use crate::observed::{Observers, Witness};
+use crate::observed::{ObservedRun, Witness};
 pub(crate) use crate::wording::short_form;
 use crate::wording::{Damage, ElectionLoopCause, InWords, Line, Say, Topic, typeset};
 
@@ -123,7 +123,7 @@ struct Utterance {
 }
 
 impl Utterance {
-    fn now(sentence: Sentence, term: Term, run: Observers<'_>) -> Self {
+    fn now(sentence: Sentence, term: Term, run: ObservedRun<'_>) -> Self {
         Self {
             question: WhyQuestion::about(&sentence, run),
             sentence,
@@ -257,7 +257,7 @@ impl Narration {
     }
 
     /// Adds the sentences of the world's last event to the story, and makes the weightiest one the headline.
-    pub(crate) fn observe(&mut self, run: Observers<'_>, hops: &Hops) {
+    pub(crate) fn observe(&mut self, run: ObservedRun<'_>, hops: &Hops) {
         if run.world.under_load() {
             self.story.count_load(run.world);
         }
@@ -291,7 +291,7 @@ impl Narration {
     }
 
     /// The story gets all sentences of an event, and the headline one of them.
-    fn tell_weightiest(&mut self, told: Vec<Utterance>, run: Observers<'_>, hops: &Hops) {
+    fn tell_weightiest(&mut self, told: Vec<Utterance>, run: ObservedRun<'_>, hops: &Hops) {
         for utterance in &told {
             self.add_to_story(utterance, run.world);
             self.milestones.lacks_majority |= utterance.question == Some(WhyQuestion::NoMajority);
@@ -329,7 +329,7 @@ impl Narration {
     }
 
     /// Gives a line to a user's action that has none.
-    pub(crate) fn observe_user(&mut self, run: Observers<'_>) {
+    pub(crate) fn observe_user(&mut self, run: ObservedRun<'_>) {
         if self.event < run.world.events()
             && let Some(line) = requests::of_action(run.world)
         {
@@ -338,7 +338,7 @@ impl Narration {
     }
 
     /// Tells what the checks at the end of a scenario have found.
-    pub(crate) fn observe_end(&mut self, run: Observers<'_>) {
+    pub(crate) fn observe_end(&mut self, run: ObservedRun<'_>) {
         if let Some(damage) = self.damage.new_violation(run)
             && !run.world.is_trace()
         {
@@ -354,7 +354,7 @@ impl Narration {
         &mut self,
         usual: Option<(Sentence, Term)>,
         milestones: Vec<Sentence>,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Vec<Utterance> {
         let mut told = Vec::new();
         let named = usual.as_ref().and_then(|(sentence, _)| sentence.entry());
@@ -386,7 +386,7 @@ impl Narration {
         told
     }
 
-    fn of_damage(&mut self, run: Observers<'_>) -> Vec<(Sentence, Term)> {
+    fn of_damage(&mut self, run: ObservedRun<'_>) -> Vec<(Sentence, Term)> {
         let violations = self.damage.next(run).into_iter();
         let mut told = Vec::from_iter(violations.map(|sentence| (sentence, Term::ZERO)));
         let erasure = self.of_erasure(run);
@@ -401,7 +401,7 @@ impl Narration {
         told
     }
 
-    fn of_erasure(&mut self, run: Observers<'_>) -> Option<(Sentence, Term)> {
+    fn of_erasure(&mut self, run: ObservedRun<'_>) -> Option<(Sentence, Term)> {
         if run.monitor.is_safe() {
             return None;
         }
@@ -447,7 +447,7 @@ impl Narration {
     }
 
     /// Makes this the headline of the world's last event.
-    fn tell(&mut self, told: Utterance, run: Observers<'_>) {
+    fn tell(&mut self, told: Utterance, run: ObservedRun<'_>) {
         let is_recent = told.at <= self.at + run.world.config().raft.heartbeat;
         let joined = if is_recent {
             told.sentence.joined_with(&self.sentence)
@@ -491,7 +491,7 @@ fn interrupts_election(told: &Utterance, world: &World) -> bool {
 }
 
 /// `true` if one of the lab's clients has timed out, and tries again where that cannot help. Only the story tells that.
-fn is_further_attempt(told: &Utterance, run: Observers<'_>) -> bool {
+fn is_further_attempt(told: &Utterance, run: ObservedRun<'_>) -> bool {
     let world = run.world;
     let request = match told.question {
         Some(WhyQuestion::Search(_, request)) => Some(request),

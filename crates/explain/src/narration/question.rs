@@ -6,7 +6,7 @@ use flotilla_text::i18n::catalogue;
 
 use super::{FateQuestion, NamedWrite, Sentence};
 use crate::facts::{FateChange, Holdup, overtaking_write};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::wording::{Damage, Line, Several, TheClient, WriteName};
 
 catalogue! {
@@ -81,7 +81,7 @@ catalogue! {
 impl WhyQuestion {
     /// The sentence must be about the world's last event. A real cluster may have other reasons than ours, so the
     /// sentences of a recorded run have no question.
-    pub(crate) fn about(sentence: &Sentence, run: Observers<'_>) -> Option<Self> {
+    pub(crate) fn about(sentence: &Sentence, run: ObservedRun<'_>) -> Option<Self> {
         let world = run.world;
         match sentence {
             _ if world.is_trace() => None,
@@ -101,7 +101,7 @@ impl WhyQuestion {
         }
     }
 
-    fn about_line(line: &Line, run: Observers<'_>) -> Option<Self> {
+    fn about_line(line: &Line, run: ObservedRun<'_>) -> Option<Self> {
         use Line::*;
         let world = run.world;
         Some(match *line {

@@ -8,7 +8,7 @@ use super::requests::NAMED_MAX;
 use super::selection::is_taught;
 use super::short_form;
 use crate::facts::{EntryStanding, has_fates, recent_indices, recent_operations};
-use crate::observed::{Observers, rules_of};
+use crate::observed::{ObservedRun, rules_of};
 use crate::wording::{InWords, Line, Recovery, StoreSource};
 
 /// The restarted servers whose stores are not current yet, each with the last index of the snapshot on its disk.
@@ -16,13 +16,13 @@ use crate::wording::{InWords, Line, Recovery, StoreSource};
 pub(super) struct Recoveries(Vec<(NodeId, LogIndex)>);
 
 impl Recoveries {
-    pub(super) fn begin(&mut self, id: NodeId, run: Observers<'_>) {
+    pub(super) fn begin(&mut self, id: NodeId, run: ObservedRun<'_>) {
         let server = run.world.server(id).filter(|server| had_store(server, run));
         self.0
             .extend(server.map(|server| (id, server.snapshot_index())));
     }
 
-    pub(super) fn of_event(&mut self, run: Observers<'_>) -> Option<Line> {
+    pub(super) fn of_event(&mut self, run: ObservedRun<'_>) -> Option<Line> {
         let world = run.world;
         let mut told = None;
         self.0.retain(|&(id, snapshot)| {
@@ -47,7 +47,7 @@ impl Recoveries {
 }
 
 /// `true` if a server that has just restarted had stored a value before. Otherwise, its store comes from the leader.
-fn had_store(server: &Server, run: Observers<'_>) -> bool {
+fn had_store(server: &Server, run: ObservedRun<'_>) -> bool {
     let mut applied = recent_indices(last_applied_before_crash(server, run));
     server.store().keys() > 0 || applied.any(|index| has_put_at(server, index))
 }
@@ -58,12 +58,12 @@ fn has_put_at(server: &Server, index: LogIndex) -> bool {
     matches!(payload, Some(Payload::Command(command)) if matches!(command.operation, Operation::Put { .. }))
 }
 
-fn last_applied_before_crash(server: &Server, run: Observers<'_>) -> LogIndex {
+fn last_applied_before_crash(server: &Server, run: ObservedRun<'_>) -> LogIndex {
     let forgotten = run.chronicle.backlogs.of(server.id()).forgotten;
     forgotten.map_or(LogIndex::ZERO, |forgotten| forgotten.index)
 }
 
-fn recovery(server: &Server, snapshot: LogIndex, run: Observers<'_>) -> Option<Recovery> {
+fn recovery(server: &Server, snapshot: LogIndex, run: ObservedRun<'_>) -> Option<Recovery> {
     if server.store().keys() == 0 || !has_fates(run) || is_taught(run) {
         return None;
     }
@@ -83,7 +83,7 @@ fn recovery(server: &Server, snapshot: LogIndex, run: Observers<'_>) -> Option<R
 }
 
 /// The latest writes that the server had applied before its crash, and that no later one has overwritten.
-fn values_back(server: &Server, run: Observers<'_>) -> Vec<String> {
+fn values_back(server: &Server, run: ObservedRun<'_>) -> Vec<String> {
     let had = last_applied_before_crash(server, run);
 
     let mut values = Vec::new();

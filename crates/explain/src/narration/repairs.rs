@@ -4,7 +4,7 @@ use flotilla_raft::{LogIndex, NodeId, Rule};
 use flotilla_simulator::sim::{Happening, MessageHead, MessageSummary, Server, World};
 
 use super::{Sentence, deeds, write_at};
-use crate::observed::{Observers, overtaken_entry};
+use crate::observed::{ObservedRun, overtaken_entry};
 use crate::wording::Line;
 
 /// The repairs whose first rejections were told.
@@ -25,7 +25,7 @@ impl Repairs {
         &mut self,
         id: NodeId,
         rule: &Rule,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Option<Sentence> {
         let open = self.0.iter().position(|repair| repair.follower == id);
         match (*rule, open) {

@@ -18,7 +18,7 @@ use crate::facts::{
     recent_operations, team, with_lookalikes,
 };
 use crate::observed::dry_run::in_reach;
-use crate::observed::{Observers, OperationEntry, Witness};
+use crate::observed::{ObservedRun, OperationEntry, Witness};
 use crate::wording::{InWords, Line, Several, Share, TheClient, on_one_line};
 
 /// A sentence names so many writes at most.
@@ -130,7 +130,7 @@ fn not_leader(
 }
 
 /// Adds the reason to the result of a read that misses a saved write, and is right all the same.
-pub(super) fn with_overlap(sentence: Sentence, run: Observers<'_>) -> Sentence {
+pub(super) fn with_overlap(sentence: Sentence, run: ObservedRun<'_>) -> Sentence {
     if let Sentence::Line(
         line @ (Line::GetsValue(..)
         | Line::GetsNoValue(..)
@@ -153,7 +153,7 @@ pub(super) fn with_overlap(sentence: Sentence, run: Observers<'_>) -> Sentence {
 }
 
 /// Names the newest write that is late, although enough servers could store it. They would reject a replaced leader.
-pub(super) fn late_at(leader: &Server, run: Observers<'_>) -> Option<Sentence> {
+pub(super) fn late_at(leader: &Server, run: ObservedRun<'_>) -> Option<Sentence> {
     if run
         .witness
         .successor(leader.hard_state().current_term)
@@ -289,8 +289,8 @@ fn new_commit(world: &World) -> Option<(NodeId, LogIndex, LogIndex)> {
 
 /// Names the writes of earlier terms that a leader has just committed, except the one that the headline names. No reply
 /// will tell the outcome of an open write. A saved one matters only if a read has waited for that commit.
-pub(super) fn inherited(named: Option<&str>, run: Observers<'_>) -> Option<Sentence> {
-    let Observers { world, witness, .. } = run;
+pub(super) fn inherited(named: Option<&str>, run: ObservedRun<'_>) -> Option<Sentence> {
+    let ObservedRun { world, witness, .. } = run;
     let (leader, old, new) = new_commit(world)?;
     if !world.config().raft.policy.is_correct() {
         return None;

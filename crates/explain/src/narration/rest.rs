@@ -9,7 +9,7 @@ use super::{
     WaitingRequest, WhyQuestion, WriteResult,
 };
 use crate::facts::{Holdup, WriteFate, has_fates};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::wording::EntryFate;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -22,7 +22,7 @@ pub struct RestingHeadline {
 }
 
 impl RestingHeadline {
-    pub(crate) fn of(situation: Situation, past: ActionPast<'_>, run: Observers<'_>) -> Self {
+    pub(crate) fn of(situation: Situation, past: ActionPast<'_>, run: ObservedRun<'_>) -> Self {
         let leader = situation.leader().and_then(|id| run.world.server(id));
         let result = ActionResult::of(&situation, past, run);
 

@@ -12,7 +12,7 @@ use super::{ActionPast, WhyQuestion};
 use crate::facts::{
     FateChange, WriteFate, WriteTime, has_fates, is_recognised_retry, overtaking_write,
 };
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::wording::{EntryFate, InWords, TheClient, WriteName, quoted};
 
 catalogue! {
@@ -90,7 +90,7 @@ type Change<'a> = (&'a OperationRecord, FateChange);
 
 impl WriteResult {
     /// The fates that have changed since the last action. Stuck writes stay in sight beside them.
-    pub(super) fn news(leader: &Server, past: ActionPast<'_>, run: Observers<'_>) -> Vec<Self> {
+    pub(super) fn news(leader: &Server, past: ActionPast<'_>, run: ObservedRun<'_>) -> Vec<Self> {
         let mut news = changes(run);
         news.retain(|(write, change)| past.before.is_new_fate(write.number, change));
         if news.is_empty() {
@@ -111,7 +111,7 @@ impl WriteResult {
     pub(super) fn while_stuck(
         leader: &Server,
         past: ActionPast<'_>,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Vec<Self> {
         let mut others = changes(run);
         if !others.iter().any(has(WriteFate::Stuck)) {
@@ -129,7 +129,7 @@ impl WriteResult {
         mut others: Vec<Change<'a>>,
         leader: &Server,
         past: ActionPast<'_>,
-        run: Observers<'a>,
+        run: ObservedRun<'a>,
     ) -> Vec<Self> {
         others.retain(|(_, change)| change.fate != WriteFate::Stuck);
         others.extend(changes(run).into_iter().filter(has(WriteFate::Stuck)));
@@ -160,7 +160,7 @@ impl WriteResult {
         fate: WriteFate,
         mut alike: Vec<Change<'_>>,
         leader: &Server,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Self {
         alike.sort_by_key(|(write, _)| write.number);
         let retry = match alike[..] {
@@ -285,7 +285,7 @@ pub(super) fn names_or_count(writes: &[NamedWrite], lang: Lang) -> String {
 }
 
 /// The fates of the user's writes, the latest change last.
-fn changes(run: Observers<'_>) -> Vec<Change<'_>> {
+fn changes(run: ObservedRun<'_>) -> Vec<Change<'_>> {
     if !has_fates(run) {
         return Vec::new();
     }
@@ -301,7 +301,7 @@ fn has(fate: WriteFate) -> impl Fn(&Change<'_>) -> bool {
 
 impl RetryEffect {
     /// `None` for a saved write that took effect in the usual way.
-    fn of(write: &OperationRecord, leader: &Server, run: Observers<'_>) -> Option<Self> {
+    fn of(write: &OperationRecord, leader: &Server, run: ObservedRun<'_>) -> Option<Self> {
         let key = write.operation.key();
         let present = leader.store().get(key);
         let written = match &write.operation {
@@ -346,7 +346,7 @@ impl RetryEffect {
 
 impl NamedWrite {
     /// In the order of their presses.
-    pub(crate) fn with_fates(run: Observers<'_>) -> Vec<(WriteFate, Self)> {
+    pub(crate) fn with_fates(run: ObservedRun<'_>) -> Vec<(WriteFate, Self)> {
         let mut changes = changes(run);
         changes.sort_by_key(|(write, _)| write.number);
 

@@ -1,4 +1,4 @@
-//! Selects the headline of an event: its most important sentence that is no repetition.
+//! Proposes the main sentence of an event: its most important one that is no repetition.
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Span, Term, Time};
 use flotilla_simulator::sim::{Happening, LegEnd, World};
@@ -6,7 +6,7 @@ use flotilla_simulator::sim::{Happening, LegEnd, World};
 use super::repetitions::{AlreadyShown, changes_connectivity};
 use super::{Sentence, entries, happenings, members, requests, servers};
 use crate::facts::{hears_majority_within, holds_back, is_deaf};
-use crate::observed::{Observers, Witness};
+use crate::observed::{ObservedRun, Witness};
 use crate::wording::{EntryFate, Line};
 
 /// A sentence about a standstill waits until no other has come for this long, so that it interrupts no election.
@@ -34,12 +34,12 @@ pub(super) struct HeadlineSelector {
 }
 
 impl HeadlineSelector {
-    /// Returns the sentence with the term of the entry that it names. `last` is the headline since the time `told`.
+    /// Returns the sentence with the term of the entry that it names. `last` is the current headline, which began at `since`.
     pub(super) fn select(
         &mut self,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
         last: &Sentence,
-        told: Time,
+        since: Time,
     ) -> Option<(Sentence, Term)> {
         let world = run.world;
         if let Some((index, term)) = run.witness.last_committed_entry()
@@ -65,7 +65,7 @@ impl HeadlineSelector {
         if world.happenings().iter().any(changes_connectivity) {
             self.shown = AlreadyShown::default();
         }
-        let selected = self.most_important(run, last, told + QUIET <= world.now());
+        let selected = self.most_important(run, last, since + QUIET <= world.now());
         self.leader = world.leader();
 
         let entry = selected.as_ref().and_then(|(sentence, _)| sentence.entry());
@@ -77,7 +77,7 @@ impl HeadlineSelector {
 
     /// Tells a commit as soon as a fault keeps it from its leader. The story cannot wait for a quiet moment, as the
     /// headline does, because later events would come before it.
-    pub(super) fn hidden_commit(&mut self, run: Observers<'_>) -> Option<(Line, Term)> {
+    pub(super) fn hidden_commit(&mut self, run: ObservedRun<'_>) -> Option<(Line, Term)> {
         self.unnoticed_from?;
         if run.world.under_load() || self.told_unnoticed == self.committed {
             return None;
@@ -99,7 +99,7 @@ impl HeadlineSelector {
         &self,
         sentence: &Sentence,
         headline: &Sentence,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> bool {
         match *sentence {
             Sentence::Line(Line::Saved(.., request)) => {
@@ -143,7 +143,7 @@ impl HeadlineSelector {
 
     fn most_important(
         &mut self,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
         last: &Sentence,
         is_quiet: bool,
     ) -> Option<(Sentence, Term)> {
@@ -199,7 +199,7 @@ impl HeadlineSelector {
             })
     }
 
-    fn of_standstill(&self, id: NodeId, run: Observers<'_>) -> Option<Sentence> {
+    fn of_standstill(&self, id: NodeId, run: ObservedRun<'_>) -> Option<Sentence> {
         let world = run.world;
         let leader = world.server(id)?;
         if world.open_requests().next().is_some()
@@ -232,10 +232,10 @@ impl HeadlineSelector {
     fn of_happening(
         &mut self,
         happening: &Happening,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
         last: &Sentence,
     ) -> Option<(Sentence, Term)> {
-        let Observers { world, witness, .. } = run;
+        let ObservedRun { world, witness, .. } = run;
 
         let sentence = match *happening {
             _ if is_never_told(happening) => return None,
@@ -349,7 +349,7 @@ impl HeadlineSelector {
 }
 
 /// A server whose disk was wiped has not missed its entries, but lost them.
-fn as_refill(sentence: Sentence, run: Observers<'_>) -> Sentence {
+fn as_refill(sentence: Sentence, run: ObservedRun<'_>) -> Sentence {
     if let Sentence::Line(Line::CaughtUp(server, index)) = sentence
         && let Some(wipe) = run.chronicle.backlogs.of(server).wipe()
         && wipe.has_taken_commits()
@@ -397,12 +397,12 @@ fn lacks_committed(node: NodeId, index: LogIndex, world: &World, witness: &Witne
 }
 
 /// `true` if a lesson's script makes all writes. The lesson's cards speak of each stage of a commit.
-pub(super) fn is_taught(run: Observers<'_>) -> bool {
+pub(super) fn is_taught(run: ObservedRun<'_>) -> bool {
     run.is_lesson && run.world.requests().next().is_none()
 }
 
 /// A commit is unknown to its leader for one trip of a reply. Only a longer time is worth a sentence.
-fn patience(run: Observers<'_>) -> Span {
+fn patience(run: ObservedRun<'_>) -> Span {
     if is_taught(run) {
         Span(0)
     } else {

@@ -13,9 +13,10 @@ use crate::facts::{
     can_go_on, current_leader, is_followed, is_removed, running_servers, team,
 };
 use crate::observed::majority::{log_end, newest_configuration};
-use crate::observed::{Observers, Witness, rules_of};
+use crate::observed::{ObservedRun, Witness, rules_of};
 use crate::wording::{Line, ServerGroup, Several, Share};
 
+/// Chooses the sentence for a rule of Raft that a server has just applied, if it deserves one.
 pub(super) fn of_rule(
     node: NodeId,
     rule: &Rule,
@@ -180,7 +181,7 @@ fn defeated(server: &Server, world: &World, witness: &Witness) -> Option<Sentenc
 
 /// The outcome of an attempt whose refusal the receiver ignores. A voter that still hears a leader replies in its old
 /// term, and a heartbeat ends a round of PreVotes.
-pub(super) fn of_ignored_refusal(reply: MessageHead, run: Observers<'_>) -> Option<Sentence> {
+pub(super) fn of_ignored_refusal(reply: MessageHead, run: ObservedRun<'_>) -> Option<Sentence> {
     let server = run.world.server(reply.to)?;
     let term = server.hard_state().current_term;
     match reply.says {
@@ -200,7 +201,7 @@ pub(super) fn of_ignored_refusal(reply: MessageHead, run: Observers<'_>) -> Opti
 }
 
 /// `true` if the reply that ends a server's `term` also ends its election.
-pub(super) fn is_outrun(id: NodeId, term: Term, run: Observers<'_>) -> bool {
+pub(super) fn is_outrun(id: NodeId, term: Term, run: ObservedRun<'_>) -> bool {
     let is_reply = matches!(run.world.happenings().first(), Some(Happening::Delivered(head)) if head.kind() == MessageKind::RequestVoteReply);
     let has_asked = run
         .witness
@@ -271,7 +272,7 @@ pub(super) fn unsent_messages(node: NodeId, world: &World) -> Option<Line> {
     (!kinds.is_empty()).then(|| Line::CrashedUnsent(node, join(kinds, " / "), Several(receivers)))
 }
 
-/// `led` is `true` if the server had the latest term among the leaders.
+/// Chooses the sentence for a crash. `led` is `true` if the server had the latest term among the leaders.
 pub(super) fn crashed(node: NodeId, led: bool, world: &World) -> Sentence {
     if !world.servers().iter().any(Server::is_up) {
         return Line::CrashedLast(node).into();

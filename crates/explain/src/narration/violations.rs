@@ -10,7 +10,7 @@ use flotilla_text::i18n::catalogue;
 use super::entries::shortened;
 use super::{Sentence, short_form};
 use crate::facts::{ClientKnowledge, EntryStanding, missed_write, recent_operations};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::observed::majority::newest_configuration;
 use crate::wording::{Damage, InWords, RuleTitles, Several, on_one_line};
 
@@ -27,7 +27,7 @@ catalogue! {
 
 impl BrokenAssumption {
     /// The assumptions that this run breaks. Local reads and clocks can spoil only the results of reads.
-    pub(crate) fn all(run: Observers<'_>, concerns_reads: bool) -> Vec<Self> {
+    pub(crate) fn all(run: ObservedRun<'_>, concerns_reads: bool) -> Vec<Self> {
         // The settings of a recorded run are not those of its servers.
         if run.world.is_trace() {
             return Vec::new();
@@ -79,7 +79,7 @@ pub(super) struct ToldDamage {
 
 impl ToldDamage {
     /// The sentences about the damage of the last event, the most telling one last. A recorded run has its own findings.
-    pub(super) fn next(&mut self, run: Observers<'_>) -> Vec<Sentence> {
+    pub(super) fn next(&mut self, run: ObservedRun<'_>) -> Vec<Sentence> {
         if run.world.is_trace() {
             return Vec::new();
         }
@@ -99,7 +99,7 @@ impl ToldDamage {
     }
 
     /// Of the simulator's own checks, only the run's first failure is news.
-    pub(super) fn new_violation(&mut self, run: Observers<'_>) -> Option<Damage> {
+    pub(super) fn new_violation(&mut self, run: ObservedRun<'_>) -> Option<Damage> {
         let all = run.monitor.violations();
         let told = std::mem::replace(&mut self.violations, all.len());
         let new = all.get(told..)?;
@@ -117,7 +117,7 @@ impl ToldDamage {
         )))))
     }
 
-    fn new_lost_writes(&mut self, run: Observers<'_>) -> Vec<Damage> {
+    fn new_lost_writes(&mut self, run: ObservedRun<'_>) -> Vec<Damage> {
         let world = run.world;
         let mut violations = run.monitor.violations().iter();
         if violations.all(|violation| violation.property == Property::Liveness)
@@ -148,7 +148,7 @@ impl ToldDamage {
 }
 
 /// `None` unless the last event is a wipe, and a majority now lacks a committed write. Names the newest such write.
-fn endangered_write(run: Observers<'_>) -> Option<Damage> {
+fn endangered_write(run: ObservedRun<'_>) -> Option<Damage> {
     let world = run.world;
     let mut happenings = world.happenings().iter();
     if !happenings.any(|happening| matches!(happening, Happening::Wiped(_))) {
@@ -173,7 +173,7 @@ fn endangered_write(run: Observers<'_>) -> Option<Damage> {
 }
 
 /// `false` as long as all checks hold.
-pub(super) fn may_have_damage(run: Observers<'_>) -> bool {
+pub(super) fn may_have_damage(run: ObservedRun<'_>) -> bool {
     !run.monitor.is_safe() || matches!(run.monitor.linearizability(), Linearizability::Broken(_))
 }
 
@@ -187,7 +187,7 @@ const fn may_lose_entry(happening: &Happening) -> bool {
 }
 
 /// Tells the run's first wrong result, and each stale read that a person has sent.
-fn wrong_result(run: Observers<'_>) -> Option<Damage> {
+fn wrong_result(run: ObservedRun<'_>) -> Option<Damage> {
     let Linearizability::Broken(first) = run.monitor.linearizability() else {
         return None;
     };
@@ -210,7 +210,7 @@ fn wrong_result(run: Observers<'_>) -> Option<Damage> {
         })
 }
 
-fn stale_read(number: u64, run: Observers<'_>) -> Option<Damage> {
+fn stale_read(number: u64, run: ObservedRun<'_>) -> Option<Damage> {
     let read = run.world.operation(number)?;
     let Outcome::Ok(Response::Value(value)) = &read.outcome else {
         return None;

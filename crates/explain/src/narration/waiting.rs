@@ -9,7 +9,7 @@ use super::{NamedWrite, Situation, WhyQuestion};
 use crate::facts::{
     BeforeAction, EntryStanding, FateChange, Holdup, MissingResult, WriteFate, has_fates,
 };
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::wording::{EntryFate, TheClient, WriteName};
 
 catalogue! {
@@ -68,7 +68,7 @@ impl WaitingRequest {
     pub(super) fn of(
         situation: &Situation,
         before: &BeforeAction,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Option<Self> {
         let world = run.world;
         let open = || {
@@ -89,7 +89,11 @@ impl WaitingRequest {
         Some(waiting)
     }
 
-    fn of_one(record: &OperationRecord, situation: &Situation, run: Observers<'_>) -> Option<Self> {
+    fn of_one(
+        record: &OperationRecord,
+        situation: &Situation,
+        run: ObservedRun<'_>,
+    ) -> Option<Self> {
         let request = record.number;
         if MissingResult::of(record, run.world)? != MissingResult::Awaited {
             return None;
@@ -209,7 +213,7 @@ impl WaitingKind {
     fn of_write(
         write: &OperationRecord,
         situation: &Situation,
-        run: Observers<'_>,
+        run: ObservedRun<'_>,
     ) -> Option<Self> {
         let is_retry = run.chronicle.last_retry(write.number).is_some();
         let term = match EntryStanding::of(write.number, run.witness) {

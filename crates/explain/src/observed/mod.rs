@@ -15,7 +15,7 @@ mod forecast;
 pub mod hops;
 mod leadership;
 pub(crate) mod majority;
-mod observers;
+mod observed_run;
 mod occasion;
 mod rejections;
 mod witness;
@@ -34,7 +34,7 @@ pub(crate) use leadership::{
     Ballot, Candidacy, Career, Leadership, Reign, ReignEnd, Rise, TimeoutChoice, TimerReset,
     rules_of,
 };
-pub(crate) use observers::Observers;
+pub(crate) use observed_run::ObservedRun;
 pub use occasion::{Initiator, Occasion};
 pub(crate) use rejections::overtaken_entry;
 pub use witness::{

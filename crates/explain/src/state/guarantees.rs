@@ -12,11 +12,11 @@ use super::{
     Subject, TrueOutcome, Uncommitted,
 };
 use crate::observed::majority::log_end;
-use crate::observed::{Observers, Witness};
+use crate::observed::{ObservedRun, Witness};
 use crate::wording::Lapse;
 
 /// `true` if a claim about entries may rest on Raft's guarantees.
-pub(crate) fn has_guarantees(run: Observers<'_>) -> bool {
+pub(crate) fn has_guarantees(run: ObservedRun<'_>) -> bool {
     Lapse::of(run.world, run.witness).is_none()
         && run.monitor.is_safe()
         && !StartFlaw::has_impossible_logs(run.world.config())
@@ -47,7 +47,7 @@ impl Lapse {
     }
 
     /// The reasons that the world does not show.
-    pub(super) fn of_checks(subject: Subject, run: Observers<'_>) -> Option<Self> {
+    pub(super) fn of_checks(subject: Subject, run: ObservedRun<'_>) -> Option<Self> {
         let mut violations = run.monitor.violations().iter();
         if violations.any(|violation| violation.property != Property::Liveness) {
             return Some(Self::Violation);

@@ -30,7 +30,7 @@ pub use outlook::Outlook;
 pub use unrest::Unrest;
 pub(crate) use unrest::{details_of, election_loop, fast_clocks};
 
-use crate::observed::{Observers, Witness};
+use crate::observed::{ObservedRun, Witness};
 pub use crate::wording::Lapse;
 
 /// The thing to explain.
@@ -59,8 +59,8 @@ pub struct Why {
 
 impl Why {
     /// Like [`why`], with all that the safety checks know.
-    pub(crate) fn in_run(subject: Subject, run: Observers<'_>) -> Option<Self> {
-        let Observers {
+    pub(crate) fn in_run(subject: Subject, run: ObservedRun<'_>) -> Option<Self> {
+        let ObservedRun {
             world,
             witness,
             monitor,

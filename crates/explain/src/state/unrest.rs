@@ -6,7 +6,7 @@ use flotilla_simulator::sim::{ClockRate, Happening, Probability, Server, SpanRan
 use crate::facts::{current_leader, running_leader, time_for_vote};
 use crate::observed::dry_run::in_reach;
 use crate::observed::majority::{could_win, log_end};
-use crate::observed::{Observers, Witness, lately};
+use crate::observed::{ObservedRun, Witness, lately};
 use crate::wording::{ElectionLoopCause, InWords, LoopCondition, Several};
 
 /// One server keeps deposing leaders, or elections keep failing, from this number on.
@@ -54,8 +54,8 @@ pub enum Unrest {
 
 /// The cause for which election follows election; `None` if it looks like bad luck. While a majority `has_leader`, slow or
 /// split votes are not the trouble.
-pub(crate) fn election_loop(run: Observers<'_>, has_leader: bool) -> Option<ElectionLoopCause> {
-    let Observers { world, witness, .. } = run;
+pub(crate) fn election_loop(run: ObservedRun<'_>, has_leader: bool) -> Option<ElectionLoopCause> {
+    let ObservedRun { world, witness, .. } = run;
     let deposals = witness.deposals().filter(|deposals| deposals.leaders > 1);
     let deposer = deposals.and_then(|deposals| {
         let server = world.server(deposals.by)?;
@@ -86,8 +86,8 @@ pub(crate) fn election_loop(run: Observers<'_>, has_leader: bool) -> Option<Elec
 }
 
 /// Every condition that holds. Nothing shows which of several is the decisive one.
-fn conditions(run: Observers<'_>, has_leader: bool) -> Vec<LoopCondition> {
-    let Observers { world, witness, .. } = run;
+fn conditions(run: ObservedRun<'_>, has_leader: bool) -> Vec<LoopCondition> {
+    let ObservedRun { world, witness, .. } = run;
     let mut conditions = Vec::new();
 
     let is_late = !has_leader && is_out_of_time(world, witness);
@@ -117,7 +117,7 @@ fn conditions(run: Observers<'_>, has_leader: bool) -> Vec<LoopCondition> {
 }
 
 /// A server that could win, and the outdated candidate whose requests keep resetting its timer by a changed rule.
-fn starved(run: Observers<'_>) -> Option<(NodeId, NodeId)> {
+fn starved(run: ObservedRun<'_>) -> Option<(NodeId, NodeId)> {
     let world = run.world;
     let Some(&Happening::ElectionTimeout(id)) = world.happenings().first() else {
         return None;

@@ -167,7 +167,7 @@ fn change_presentation(context: &RunContext, change: impl FnOnce(&mut Presentati
 /// Adds a stop at the playhead, in time order within its branch.
 fn add_stop(context: &RunContext) {
     // One branch is always shown.
-    let branch = context.still.0.unwrap_or(BranchId(0));
+    let branch = context.moment.0.unwrap_or(BranchId(0));
     let at = context.session.moment();
 
     let stops = context.session.presentation().stops;

@@ -1,4 +1,4 @@
-//! The region *Cluster*: the picture from `stage`, with a menu over it. This module decides what a press on the
+//! The panel *Cluster*: the picture from `stage`, with a menu over it. This module decides what a press on the
 //! picture does.
 
 pub(crate) mod conditions;

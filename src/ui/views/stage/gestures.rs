@@ -1,5 +1,5 @@
-//! Turns events of the pointer and the keyboard into [`Press`]es. All events reach one listener on
-//! the stage, from the canvas or from a server's button.
+//! Turns events of the pointer and the keyboard into [`Press`]es. One listener on the stage gets the events of the
+//! canvas and of the servers' buttons. The buttons of messages, clients, regions and quick actions emit their own presses.
 
 use std::cell::RefCell;
 use std::rc::Rc;

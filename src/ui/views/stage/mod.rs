@@ -197,7 +197,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     };
     use_drawn_again(&canvas, Box::new(poster));
 
-    // A message that has the focus can be dropped.
+    // Keeps the focus in the panel if the focused message disappears.
     use_kept_focus(&root, &[CLUSTER]);
     // The servers are one stop of the Tab key: the one that had the focus last.
     let focused = use_state_eq(|| 0);
@@ -224,7 +224,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     });
     let class = classes!(
         "stage-sheet",
-        overlay.is_of_knowledge.then_some("of-knowledge"),
+        overlay.shows_one_servers_view.then_some("of-knowledge"),
         overlay.is_pointing.then_some("is-pointing"),
         gestures.can_drag.then_some("is-choosing")
     );

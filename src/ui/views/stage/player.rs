@@ -73,14 +73,14 @@ impl PlayerInputs {
 pub(super) struct Overlay {
     pub buttons: Vec<ServerButton>,
     pub messages: Vec<MessageButton>,
-    /// The shared seat's middle, width, height and text.
+    /// The centre, width, height and text of the one box that stands for all clients.
     pub client: Option<(Point, f64, f64, String)>,
     pub stands: Vec<(StandElement, LabelBox)>,
     pub regions: Vec<RegionButton>,
     pub timer_note: Option<TimerNote>,
     pub tip: Option<StageTip>,
     pub is_pointing: bool,
-    pub is_of_knowledge: bool,
+    pub shows_one_servers_view: bool,
 }
 
 /// The name of a region.
@@ -284,7 +284,7 @@ impl StagePlayer {
             regions: shown.region_buttons(&frame),
             timer_note: shown.timer_note(),
             tip,
-            is_of_knowledge: scene.viewer.is_some(),
+            shows_one_servers_view: scene.viewer.is_some(),
             is_pointing: target.is_some_and(|target| !matches!(target, HitTarget::Sign(_))),
         })
     }

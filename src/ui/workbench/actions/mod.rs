@@ -90,7 +90,7 @@ impl ActionsPart {
         let context = &self.context;
         let shows = self.shows_members.setter();
         html! {
-            if *self.shows_members { <MembersDialog session={context.session.clone()} still={context.still} on_close={move |()| shows.set(false)} /> }
+            if *self.shows_members { <MembersDialog session={context.session.clone()} still={context.moment} on_close={move |()| shows.set(false)} /> }
         }
     }
 }

@@ -42,7 +42,8 @@ pub(crate) struct RunContext {
     pub(crate) view: View,
     pub(crate) run: RunView,
     pub(crate) time: TimeView,
-    pub(crate) still: MomentKey,
+    /// The branch, the time and the number of events. A panel recomputes when this changes.
+    pub(crate) moment: MomentKey,
     pub(crate) lang: Lang,
     pub(crate) loaded: Loaded,
     pub(crate) selected: Option<Selection>,
@@ -104,7 +105,7 @@ pub(super) fn use_run_context(app: &AppHandle) -> Rc<RunContext> {
         tools,
         is_experiment: state.shows_experiment(),
         run: session.run(),
-        still: (branch, view.now, view.events),
+        moment: (branch, view.now, view.events),
         lang: state.lang(),
         loaded: use_loaded(),
         selected: session.selected(),

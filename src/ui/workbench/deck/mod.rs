@@ -144,7 +144,7 @@ impl DeckPart {
     }
 
     pub(super) fn history(&self) -> Html {
-        html! { <History inputs={self.chart_inputs()} still={self.context.still} /> }
+        html! { <History inputs={self.chart_inputs()} still={self.context.moment} /> }
     }
 
     fn clients(&self) -> Html {
@@ -164,7 +164,7 @@ impl DeckPart {
         inputs.switches = html! { <>{ switch }{ inputs.switches }</> };
         html! {
             <div class="clients">
-                <History {inputs} still={context.still} />
+                <History {inputs} still={context.moment} />
                 if shows_table && !context.view.operations.is_empty() { { clients::operations(context) } }
             </div>
         }

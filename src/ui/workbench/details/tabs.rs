@@ -164,7 +164,7 @@ fn network(context: &RunContext) -> Html {
         <Network selected={context.selected.and_then(Selection::message)} on_select={&context.on_select}
             nodes={view.nodes.clone()} cuts={view.cuts.clone()} intermittent={view.intermittent.clone()} own={view.link_conditions.clone()}
             network={context.run.network} regions={context.run.config.regions.clone()}
-            playing={context.run.playing} session={context.session.clone()} at={(context.still.0, view.events)} />
+            playing={context.run.playing} session={context.session.clone()} at={(context.moment.0, view.events)} />
     }
 }
 
@@ -179,7 +179,7 @@ fn inspector(context: &RunContext) -> Html {
     });
     html! {
         <div class="inspecting column-fills">
-            <Inspector session={context.session.clone()} still={context.still} running={context.run.playing}
+            <Inspector session={context.session.clone()} still={context.moment} running={context.run.playing}
                 found={context.session.inspection_revision()} selected={context.selected} on_select={&context.on_select} />
             { actions.unwrap_or_default() }
         </div>

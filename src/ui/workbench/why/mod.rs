@@ -60,7 +60,7 @@ pub(super) fn picked_or_answer(context: &RunContext) -> Html {
 
 fn all_rules(context: &RunContext) -> Html {
     html! {
-        <Figure session={context.session.clone()} at={(context.session.run_id(), context.still.0, context.view.events)}
+        <Figure session={context.session.clone()} at={(context.session.run_id(), context.moment.0, context.view.events)}
             node={context.selected_node()} nodes={context.node_ids()}
             on_select={&context.on_node} />
     }

@@ -62,11 +62,13 @@ pub(crate) fn add_step(
         later_actions: later_steps.filter(|step| step.is_by_user()).count(),
     };
 
-    playback.reach_to_last_stops();
+    playback.extend_branches_to_last_stops();
     playback.playhead.add_step(verb)?;
     playback.player.pace.reset();
+    // A run from a link is now the user's own.
     playback.set_guest(false);
     history.forget_undone();
+    // On a new branch, *Undo* must spare the same prepared steps.
     history.inherit(action.before, playback.playhead.branch(), taken);
     Ok(action)
 }
@@ -81,7 +83,7 @@ pub(crate) fn needs_time(playback: &Playback, history: &UndoHistory) -> bool {
 
 /// `true` if a paused task's goal holds, and one more event would make it count: a goal counts only after the moment at
 /// which its task opens. Always `false` in homework, which stays as the student has made it.
-pub(crate) fn lacks_only_an_event(playback: &Playback, history: &UndoHistory) -> bool {
+pub(crate) fn goal_counts_after_next_event(playback: &Playback, history: &UndoHistory) -> bool {
     let run = playback.run();
     needs_time(playback, history)
         && !run.script().has_homework()

@@ -92,8 +92,9 @@ impl SessionState {
 
         // A timeline refuses steps while it jumps to another branch, so a quick click after *Undo* would be lost. Finish
         // the jump first, unless the act names a message: on that branch, its number may belong to another one.
-        let can_wait = act.kind() == ActKind::Action && !matches!(act, Act::DoToMessage(..));
-        if can_wait && self.shown.playback.playhead.is_in_undo_or_redo() {
+        let must_finish_jump =
+            act.kind() == ActKind::Action && !matches!(act, Act::DoToMessage(..));
+        if must_finish_jump && self.shown.playback.playhead.is_in_undo_or_redo() {
             self.finish_jump();
         }
 
@@ -416,6 +417,7 @@ impl SessionState {
         Ok(())
     }
 
+    /// Handles the button *Step*. The next stop depends on both runs of a comparison, so the twin catches up first.
     fn step(&mut self) {
         match &mut self.twin {
             Some(twin) => {
@@ -621,13 +623,13 @@ impl SessionState {
     }
 
     /// Shows another run. The user can go back to the replaced one: see [`RunHistory::add`].
-    pub(crate) fn show_run(&mut self, new: OpenRun, keeps_bare: bool) {
+    pub(crate) fn show_run(&mut self, new: OpenRun, keeps_untouched: bool) {
         let old = self.replace(new);
         if !self.controls.allows_changes() {
             return;
         }
 
-        self.runs.add(old, keeps_bare);
+        self.runs.add(old, keeps_untouched);
         if self.runs.has_earlier() && self.shown.playback.remark().is_none() {
             self.shown.playback.say(Remark::NewRun);
         }
@@ -651,6 +653,7 @@ impl SessionState {
         Ok(())
     }
 
+    /// Starts a new run with these settings, but without those of single servers and clients. A remark names what it drops.
     fn start_with(&mut self, mut settings: ClusterSettings) {
         let has_placed_clients = settings.config.placed_clients().next().is_some();
         settings.config.distances.clear();

@@ -31,6 +31,7 @@ impl Session {
         viewpoint.knowledge(shown.playback.run().world())
     }
 
+    /// The headline as the viewed server believes it. `None` unless the page shows what one server knows.
     pub fn known_headline(&self, lang: Lang) -> Option<String> {
         let shown = self.shown();
         let viewpoint = shown.viewpoint.as_ref()?;
@@ -66,6 +67,7 @@ impl Session {
         }
     }
 
+    /// The scene as the viewed server knows it. `None` unless the page shows what one server knows.
     pub fn known_scene(&self) -> Option<Scene> {
         Some(known_scene(&self.knowledge()?, &self.shown().playback))
     }

@@ -273,7 +273,7 @@ impl Session {
         state.finish_jump();
     }
 
-    /// The scene for a picture that has no table beside it.
+    /// The scene with the mark of the server's decision. The table of logs usually shows that mark, but a saved picture may lack the table.
     pub fn scene_with_decision(&self) -> Scene {
         let mut scene = self.scene(None);
         scene.decision = self.decision_mark();
@@ -284,7 +284,7 @@ impl Session {
     pub fn view(&self) -> View {
         let is_question_open = !self.marks_conflicts();
         let shown = &mut *self.shown_mut();
-        let in_turns = shown.playback.player.is_moving()
+        let one_table_per_frame = shown.playback.player.is_moving()
             && shown.headline_status().wait.is_none()
             && !shown.playback.is_calm();
         let narration = shown.headline();
@@ -297,9 +297,10 @@ impl Session {
 
         let run = shown.playback.playhead.timeline.run();
         let watch = &mut shown.playback.playhead.watch;
-        let mut view = watch
-            .views
-            .view(run, clients, counter, watch.log.end(), in_turns);
+        let mut view =
+            watch
+                .views
+                .view(run, clients, counter, watch.log.end(), one_table_per_frame);
         view.narration = narration;
         view.featured = watch.views.featured.entries(&view, run);
         if is_still && !is_question_open {
@@ -358,7 +359,7 @@ impl Session {
         self.shown().asking.excursion().is_some()
     }
 
-    /// The time to which `WhyAct::Return` leads.
+    /// The time at which the user began to follow the causes of an answer. `WhyAct::Return` goes back there.
     pub fn visit_start(&self) -> Option<Time> {
         let shown = &mut *self.shown_mut();
         shown.asking.home(&shown.playback.playhead.timeline)
@@ -456,7 +457,7 @@ impl Session {
         variables::all(playback.run().world(), playback.card(), playback.selected())
     }
 
-    /// `is_offered` is `false` on a screen that offers neither dragging nor a forecast.
+    /// The election timers of all servers. `is_offered` is `false` on a screen that offers neither dragging nor a forecast.
     pub fn timers(&self, is_offered: bool) -> TimersView {
         let shown = &mut *self.shown_mut();
         let can_grab = is_offered && timers::can_grab(&shown.playback, &shown.deciding);
@@ -694,7 +695,7 @@ impl Session {
         shown
             .playback
             .controls
-            .admit(verb.clone(), shown.playback.run())
+            .resolve_verb(verb.clone(), shown.playback.run())
             .is_ok()
     }
 

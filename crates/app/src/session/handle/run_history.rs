@@ -55,12 +55,12 @@ impl RunHistory {
     }
 
     /// Notes that a new run has replaced this one. The page's first run is dropped if the user did nothing in it, unless
-    /// `keeps_bare`.
-    pub(crate) fn add(&mut self, replaced: OpenRun, keeps_bare: bool) {
+    /// `keeps_untouched`.
+    pub(crate) fn add(&mut self, replaced: OpenRun, keeps_untouched: bool) {
         self.end_redo();
 
         let replaced = KeptRun::new(replaced);
-        if keeps_bare || !replaced.is_bare || self.has_earlier() {
+        if keeps_untouched || !replaced.is_bare || self.has_earlier() {
             self.push_earlier(replaced);
         }
     }

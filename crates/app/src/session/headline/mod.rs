@@ -66,6 +66,7 @@ pub(crate) struct HeadlineStatus {
     pub(crate) is_hopeless: bool,
 }
 
+/// Chooses the headline on the screen, and paces the playback so that it can be read. It may differ from the run's latest sentence.
 #[derive(Default)]
 pub(crate) struct Teller {
     on_screen: Option<ShownHeadline>,
@@ -84,6 +85,7 @@ pub(crate) struct Teller {
 }
 
 impl Teller {
+    /// The sentence above the cluster, for the moment at the playhead.
     pub(crate) fn headline(&self, playback: &Playback, deciding: &mut Deciding) -> Narration {
         let run = playback.run();
         let remembered = self.remembered_headline(playback, deciding).cloned();

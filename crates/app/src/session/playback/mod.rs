@@ -195,17 +195,18 @@ impl Playback {
         }
     }
 
-    pub(crate) fn admit(&self, gesture: Verb) -> Result<Verb, Remark> {
-        let verb = self.controls.admit(gesture, self.run())?;
+    /// Like [`Controls::resolve_verb`], and also refuses an action before the moment at which a task opens.
+    pub(crate) fn resolve_verb(&self, requested: Verb) -> Result<Verb, Remark> {
+        let verb = self.controls.resolve_verb(requested, self.run())?;
         if self.timeline().moment() < self.controls.opens {
             return Err(Remark::BeforeTask(self.controls.opens.at));
         }
         Ok(verb)
     }
 
-    /// Lets each branch last until its last stop, so that an action before that stop starts a new branch. A run from a
-    /// file has been simulated only as far as it was shown.
-    pub(crate) fn reach_to_last_stops(&mut self) {
+    /// In a presentation, marks each branch as known up to its last stop, so that an earlier action starts a new branch. A
+    /// run from a file has been simulated only as far as it was shown.
+    pub(crate) fn extend_branches_to_last_stops(&mut self) {
         if self.presenting.stops().is_empty() {
             return;
         }

@@ -148,8 +148,8 @@ impl Playhead {
     /// Takes every event up to `until` within this call. The user sees only the end.
     pub(crate) fn run_until(&mut self, until: Time) -> PlayOutcome {
         let played = self.timeline.play(until, usize::MAX, &mut |run| {
-            self.watch.pass(run);
-            self.watch.see(run);
+            self.watch.log_during_jump(run);
+            self.watch.update_views(run);
         });
         self.settle();
         self.watch.jump_id = Rc::default();
@@ -258,13 +258,13 @@ impl Playhead {
         self.jump.search = Some(direction);
     }
 
-    /// Continues the jump for at most `millis`.
+    /// Simulates towards the target of the jump for at most `millis`. On arrival, it resets the views and the event log.
     pub(crate) fn travel(&mut self, millis: f64) -> JumpStatus {
         let deadline = Deadline::after_ms(self.clock, millis);
         let status = loop {
             match self
                 .timeline
-                .work(JUMP_SLICE, &mut |run| self.watch.pass(run))
+                .work(JUMP_SLICE, &mut |run| self.watch.log_during_jump(run))
             {
                 JourneyProgress::UnderWay(progress) => self.jump.progress = progress,
                 JourneyProgress::NotFound | JourneyProgress::Idle => break self.end_search(),

@@ -62,14 +62,14 @@ impl ViewCache {
     }
 
     /// Leaves the narration to the caller. `lines` is the end of the event log.
-    /// `in_turns` rebuilds only one table, so the others lag by a few frames.
+    /// `one_table_per_frame` rebuilds only one table, so the others lag by a few frames.
     pub(crate) fn view(
         &mut self,
         run: &Run,
         clients: Option<Vec<ClientView>>,
         counter: ToldCounter,
         lines: u64,
-        in_turns: bool,
+        one_table_per_frame: bool,
     ) -> View {
         let world = run.world();
         let view = &mut self.view;
@@ -87,7 +87,7 @@ impl ViewCache {
         replace(&mut view.clients, clients.into_iter().flatten());
         renew_safety(&mut view.safety, run);
 
-        let turn = if in_turns { self.turn } else { None };
+        let turn = if one_table_per_frame { self.turn } else { None };
         let is_due = |table| turn.is_none_or(|turn| turn == table);
         // The logs and the operations show the same moment as the stage, unless a load changes them all the time.
         let keeps_up = !world.under_load();

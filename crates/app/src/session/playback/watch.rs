@@ -52,18 +52,18 @@ impl RunObserver {
     /// Records an event that the user watches.
     pub(crate) fn observe(&mut self, run: &Run) {
         self.log.borrow_mut().record(run.world());
-        self.see(run);
+        self.update_views(run);
     }
 
-    /// Records an event during a move, in the log only.
-    pub(crate) fn pass(&self, run: &Run) {
+    /// Adds an event to the event log during a jump. The views are rebuilt when the jump ends.
+    pub(crate) fn log_during_jump(&self, run: &Run) {
         if run.world().events().saturating_sub(self.shown) <= WRITTEN_MAX {
             self.log.borrow_mut().record(run.world());
         }
     }
 
-    /// Records an event everywhere but in the log.
-    pub(crate) fn see(&mut self, run: &Run) {
+    /// Tells the cached views about an event, and keeps the messages that it lost.
+    pub(crate) fn update_views(&mut self, run: &Run) {
         let world = run.world();
         self.lost.extend(flights::lost(world));
         let is_over = |lost: &mut LostFlight| lost.flight.arrives + LOST_KEPT < world.now();
@@ -99,7 +99,7 @@ impl RunObserver {
         self.views.renew();
         self.jump_id = Rc::default();
         self.lost.clear();
-        self.see(run);
+        self.update_views(run);
         self.lacks = Some(run.world().events());
         self.refill = None;
         self.settle(run);

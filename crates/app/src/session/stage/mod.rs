@@ -223,7 +223,7 @@ fn is_hidden(flight: &FlightView, hidden: PictureParts) -> bool {
 
 /// Offers the allowed actions on the stage itself.
 fn add_buttons(scene: &mut Scene, playback: &Playback) {
-    let allows = |verb: Verb| playback.controls.admit(verb, playback.run()).is_ok();
+    let allows = |verb: Verb| playback.controls.resolve_verb(verb, playback.run()).is_ok();
     for server in &mut scene.servers {
         let id = server.node.id;
         server.offers_timeout &= allows(Verb::Timeout(id.into()));

@@ -5,7 +5,7 @@ use flotilla_simulator::sim::{LossCause, Probability, World};
 
 use super::Description;
 use crate::facts::{AwaitedReply, Whereabouts};
-use crate::observed::{Observers, is_slow, is_slow_link};
+use crate::observed::{ObservedRun, is_slow, is_slow_link};
 use crate::wording::{Awaited, InWords, LinkDirection, OnLinks, Reason, Several};
 
 impl Description<'_> {
@@ -27,7 +27,7 @@ pub(crate) fn whereabouts(
     asker: NodeId,
     servers: NodeSet,
     index: LogIndex,
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> impl Iterator<Item = Reason> {
     awaited(asker, servers, index, run).map(|(messages, place)| sentence(messages, place))
 }
@@ -37,7 +37,7 @@ fn awaited(
     asker: NodeId,
     servers: NodeSet,
     index: LogIndex,
-    run: Observers<'_>,
+    run: ObservedRun<'_>,
 ) -> impl Iterator<Item = (Awaited, Whereabouts)> {
     let groups = grouped(servers, |other| AwaitedReply::of(asker, other, index, run));
     groups.map(move |(reply, others)| {

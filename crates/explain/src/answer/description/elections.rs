@@ -11,7 +11,7 @@ use crate::facts::{
 };
 use crate::observed::dry_run::in_reach;
 use crate::observed::majority::newest_configuration;
-use crate::observed::{FaultKind, Observers, VoteForecast};
+use crate::observed::{FaultKind, ObservedRun, VoteForecast};
 use crate::state::{Contender, ElectionWhy, LeaderWhy, Unrest, Vacancy, VoteWhy, fast_clocks};
 use crate::wording::{InWords, Reason, Several, Share};
 
@@ -334,7 +334,7 @@ impl Describe for VoteWhy {
 }
 
 /// No action names the links of a server that joins during a partition.
-fn joined_apart(server: NodeId, leader: NodeId, run: Observers<'_>) -> Option<Reason> {
+fn joined_apart(server: NodeId, leader: NodeId, run: ObservedRun<'_>) -> Option<Reason> {
     let joined = run
         .chronicle
         .backlogs

@@ -7,7 +7,7 @@ use flotilla_simulator::sim::Server;
 use super::{Describe, Description};
 use crate::facts::{PresentFault, is_removed};
 use crate::observed::majority::{log_end, newest_configuration};
-use crate::observed::{Commit, Observers, Removal, RemovedBy};
+use crate::observed::{Commit, ObservedRun, Removal, RemovedBy};
 use crate::state::{EntryStatus, EntryWhy, MissingCopies, Uncommitted};
 use crate::wording::{InWords, LinkDirection, Reason, Several, Share};
 
@@ -157,7 +157,7 @@ fn status(state: &EntryStatus, index: LogIndex, to: &mut Description<'_>) {
 }
 
 /// The copies that have committed an entry: its own, or those of an entry of a later term.
-fn uncounted_copies(index: LogIndex, term: Term, run: Observers<'_>) -> Vec<Reason> {
+fn uncounted_copies(index: LogIndex, term: Term, run: ObservedRun<'_>) -> Vec<Reason> {
     let (deciding, term) = match run.witness.last_committed_entry() {
         Some((last, later)) if later > term => (last, later),
         _ => (index, term),

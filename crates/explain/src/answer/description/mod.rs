@@ -15,7 +15,7 @@ use flotilla_simulator::sim::World;
 pub(super) use operations::{awaited_no_op, first_own_entry};
 
 use crate::facts::{PresentFault, without_faults};
-use crate::observed::Observers;
+use crate::observed::ObservedRun;
 use crate::observed::dry_run::in_reach;
 use crate::state::{Explanation, Why};
 use crate::wording::{InWords, LinkDirection, OnLinks, Reason, Several, TheClient};
@@ -25,14 +25,14 @@ pub(crate) trait Describe {
 }
 
 pub(crate) struct Description<'a> {
-    run: Observers<'a>,
+    run: ObservedRun<'a>,
     /// The sender, if the subject is an operation.
     client: TheClient,
     reasons: Vec<Reason>,
 }
 
 impl<'a> Description<'a> {
-    pub(crate) fn of(state: &(impl Describe + ?Sized), run: Observers<'a>) -> Vec<Reason> {
+    pub(crate) fn of(state: &(impl Describe + ?Sized), run: ObservedRun<'a>) -> Vec<Reason> {
         let mut description = Self::new(run);
         state.describe(&mut description);
         description.reasons
@@ -42,14 +42,14 @@ impl<'a> Description<'a> {
     pub(crate) fn of_present_faults(
         asker: NodeId,
         servers: NodeSet,
-        run: Observers<'a>,
+        run: ObservedRun<'a>,
     ) -> Vec<Reason> {
         let mut description = Self::new(run);
         description.say_present_faults(asker, servers);
         description.reasons
     }
 
-    fn new(run: Observers<'a>) -> Self {
+    fn new(run: ObservedRun<'a>) -> Self {
         Self {
             run,
             client: TheClient::default(),

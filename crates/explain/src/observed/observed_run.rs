@@ -7,7 +7,7 @@ use super::{Chronicle, Witness};
 
 /// A world, and all that a run knows about it.
 #[derive(Clone, Copy)]
-pub(crate) struct Observers<'a> {
+pub(crate) struct ObservedRun<'a> {
     pub world: &'a World,
     pub witness: &'a Witness,
     pub chronicle: &'a Chronicle,
@@ -15,7 +15,7 @@ pub(crate) struct Observers<'a> {
     pub is_lesson: bool,
 }
 
-impl Observers<'_> {
+impl ObservedRun<'_> {
     /// `true` if the run has Raft's own rules, and no check has found a violation.
     pub(crate) fn is_correct_and_safe(self) -> bool {
         self.world.config().raft.policy.is_correct() && self.monitor.is_safe()
