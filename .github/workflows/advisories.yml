@@ -17,5 +17,5 @@ jobs:
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
       - uses: taiki-e/install-action@v2
         with:
-          tool: cargo-deny@0.19.0
+          tool: cargo-deny@0.22.3
       - run: cargo deny check advisories

@@ -35,7 +35,7 @@ jobs:
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
       - run: cargo xtask package
       - run: cp dist/manual/flotilla-site.zip .
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: site
           path: |
@@ -87,7 +87,7 @@ jobs:
             tar czf "archive/$NAME.tar.gz" "$NAME"
           fi
           [ -n "$OTHER_TARGET" ] || "$NAME/flotilla" --version
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.system }}
           path: archive
@@ -99,7 +99,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - run: sha256sum flotilla-* > SHA256SUMS

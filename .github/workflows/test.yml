@@ -32,7 +32,7 @@ jobs:
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: Swatinem/rust-cache@v2
@@ -43,7 +43,7 @@ jobs:
         env:
           # Firefox refuses to run as root in the home directory of another user.
           HOME: /root
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure() && matrix.name == 'e2e'
         with:
           name: failed-walks
@@ -89,5 +89,5 @@ jobs:
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
       - uses: taiki-e/install-action@v2
         with:
-          tool: cargo-deny@0.19.0
+          tool: cargo-deny@0.22.3
       - run: cargo deny check licenses sources
