@@ -97,7 +97,7 @@ fn system() -> Option<String> {
     let rest = match (OS, ARCH) {
         ("linux", "x86_64" | "aarch64") => "unknown-linux-musl",
         ("macos", "x86_64" | "aarch64") => "apple-darwin",
-        ("windows", "x86_64") => "pc-windows-msvc",
+        ("windows", "x86_64" | "aarch64") => "pc-windows-msvc",
         _ => return None,
     };
     Some(format!("{ARCH}-{rest}"))
