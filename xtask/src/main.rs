@@ -117,6 +117,8 @@ fn test(all: bool, only: &[Stage], from: Option<Stage>) -> Result<()> {
 }
 
 fn prepare() -> Result<()> {
+    // With plain `trunk build`, nothing else has done this. trunk starts Cargo only after this hook.
+    tools::remap_paths()?;
     translations::list_languages()?;
     styles::write_for_the_page()
 }

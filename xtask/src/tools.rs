@@ -35,7 +35,7 @@ pub fn wasm_target() -> Result<()> {
 
 /// Removes the user's home folder from the paths in the page's panic messages. `.cargo/config.toml`
 /// includes the file. A variable would not do, because Cargo splits its value at spaces.
-fn remap_paths() -> Result<()> {
+pub fn remap_paths() -> Result<()> {
     let Some(home) = cargo_home() else {
         return Ok(());
     };
