@@ -254,26 +254,11 @@ function keepSiteStored() {
   checkCopy();
 }
 
-/** Removes the workers that earlier versions left on this host. The name of each cache has the scope of its worker. */
-async function removeWorkers() {
-  for (const name of await caches.keys()) {
-    const [owner, scope = ""] = name.split(" ");
-    if (owner !== "flotilla" || !scope.startsWith(location.origin)) continue;
-    const registration = await navigator.serviceWorker.getRegistration(scope);
-    const worker = registration && registration.active;
-    if (worker && worker.scriptURL === `${scope}worker.js`) await registration.unregister();
-    await caches.delete(name);
-  }
-}
-
 async function start() {
   if (laterLinks) {
     await new Promise((loaded) => addEventListener("load", loaded));
     document.head.append(laterLinks.content);
   }
-
-  // A worker would give the program old files. Where the browser allows no workers, this fails.
-  if (isSharedHost) await removeWorkers().catch(() => {});
 
   // Only a published site has a version. Frames need no worker of their own.
   // Without HTTPS, and in some private windows, there are no workers. Then the site needs the network.

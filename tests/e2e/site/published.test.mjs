@@ -435,38 +435,16 @@ test("the only hidden file turns off Jekyll", () => {
   assert.deepEqual(hidden, [".nojekyll"]);
 });
 
-test("other projects on the host keep their workers and caches", OPTIONS, async () => {
+test("the page leaves no worker and no cache on a host that other projects share", OPTIONS, async () => {
   const site = await serveSite();
-  const { pathname } = new URL(site.url);
-  site.files.set(`${pathname}other/sw.js`, "// Does nothing.");
   const context = await browser.newContext({ locale: "en-US" });
   const page = await open(context, site.url);
   await openCard(page, `${LESSON}/first-timer`);
-  const left = () =>
-    page.evaluate(async () => {
-      const registrations = await navigator.serviceWorker.getRegistrations();
-      return [registrations.map(({ scope }) => scope), await caches.keys()];
-    });
-  assert.deepEqual(await left(), [[], []]);
-
-  // Earlier versions registered a worker here.
-  await page.evaluate(async () => {
-    await navigator.serviceWorker.register("other/sw.js");
-    await caches.open("other");
-    await navigator.serviceWorker.register("worker.js");
-    await navigator.serviceWorker.ready;
+  const left = await page.evaluate(async () => {
+    const registrations = await navigator.serviceWorker.getRegistrations();
+    return [registrations.map(({ scope }) => scope), await caches.keys()];
   });
-  await page.waitForFunction(() => navigator.serviceWorker.controller);
-
-  // `trunk serve` gives the page no version. Its lessons must be the new ones at once.
-  const index = `${site.files.get(pathname)}`;
-  site.files.set(pathname, index.replace(/data-version="\w+"/, ""));
-  const lesson = `${pathname}lessons/${LESSON}.toml`;
-  site.files.set(lesson, `${site.files.get(lesson)}`.replaceAll("The first server to time out", "Now the first server to time out"));
-  await page.reload();
-  await openCard(page, `${LESSON}/first-timer`);
-  await card(page).getByText(/^Now the first server to time out/).waitFor();
-  assert.deepEqual(await left(), [[`${site.url}other/`], ["other"]]);
+  assert.deepEqual(left, [[], []]);
   await context.close();
   site.close();
 });
