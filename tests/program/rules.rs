@@ -125,7 +125,7 @@ fn refuses_rules_that_do_not_go_together() {
 }
 
 #[test]
-fn file_that_counted_a_majority_gets_a_note() {
+fn entry_on_a_majority_may_be_lost_if_a_commit_needs_all() {
     let file = r#"
         title = "A commit needs all servers"
         nodes = 3
@@ -144,9 +144,6 @@ fn file_that_counted_a_majority_gets_a_note() {
         !out.contains("leader-completeness") && err.is_empty(),
         "{out}{err}"
     );
-    let saved = file.replace("safe = true", "violates = 'leader-completeness'");
-    let (_, _, err) = flotilla("run -", &saved);
-    assert_eq!(err.matches("Earlier versions counted").count(), 1, "{err}");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The notes under the header. The page puts them into words.
 
 use flotilla_course::Figure;
-use flotilla_simulator::scenario::{Error, RecountNote};
+use flotilla_simulator::scenario::Error;
 use flotilla_timeline::share::ShareError;
 
 /// One note shows at a time, and it ends with its screen.
@@ -15,7 +15,6 @@ pub enum Note {
     Errors(Vec<Error>),
     /// The lesson opens, but its author has made these mistakes.
     WrongLesson(Vec<Error>),
-    Recount(RecountNote),
     /// The lab has opened this figure of the chapter.
     Figure(&'static Figure),
     UnknownSlide,
@@ -79,7 +78,6 @@ impl Note {
             | Self::Assigned { .. }
             | Self::StorySaved(_)
             | Self::Unsubmitted(_)
-            | Self::Recount(_)
             | Self::Figure(_)
             | Self::AsksForLog
             | Self::AsksForSubmissions

@@ -46,10 +46,6 @@ impl Sources {
         }
     }
 
-    pub(crate) fn newest(&self) -> Option<&Scenario> {
-        self.kept.first().map(|source| &*source.scenario)
-    }
-
     pub(crate) fn keep(&mut self, text: String, file: &RunFile) {
         self.storage.remember(Stored::FileText, &text);
         if let RunFile::Scenario(scenario) = file {

@@ -287,9 +287,6 @@ fn assignment(arguments: &GradeArguments) -> Result<(Scenario, Vec<Points>), Vec
     let Some((name, assignment)) = read.pop() else {
         return Err(errors);
     };
-    if let Some(note) = scenario::RecountNote::of(&assignment) {
-        print_to_stderr(format_args!("{name}: {}", note.get(Lang::English)));
-    }
 
     let lesson = assignment.lesson.as_ref();
     let tasks = lesson.map_or(0, |lesson| lesson.graded_cards().count());

@@ -16,8 +16,7 @@ use flotilla_search::experiment::ClientFailures;
 use flotilla_simulator::check::{Linearizability, NotLinearizable};
 use flotilla_simulator::scenario::lesson::Lesson;
 use flotilla_simulator::scenario::{
-    self, BareRun, Failure, FailureReport, FigureScript, MAX_FILE_BYTES, RecountNote, Report,
-    RunState, Scenario,
+    self, BareRun, Failure, FailureReport, FigureScript, MAX_FILE_BYTES, Report, RunState, Scenario,
 };
 use flotilla_text::i18n::{Lang, list_with_and};
 use flotilla_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
@@ -288,9 +287,6 @@ impl RunReport {
             let at = violation.at;
             let detail = &violation.detail;
             wrong += &format!("{file}: at {at}: {property} is violated: {detail}\n");
-            if let Some(note) = RecountNote::of_violation(violation) {
-                wrong += &format!("{file}: {}\n", note.get(Lang::English));
-            }
         }
         if run.unexpected_violations().next().is_some()
             && let Some(flaw) = StartFlaw::as_cause(&run.scenario().config)
@@ -681,8 +677,7 @@ fn take_all(
 fn print_notes(file: &str, scenario: &Scenario) {
     let flaw = StartFlaw::of(&scenario.config).map(|flaw| flaw.say(Lang::English));
     let raised = scenario.config.raised_terms.say(Lang::English);
-    let recount = RecountNote::of(scenario).map(|note| note.get(Lang::English).to_owned());
-    for note in [raised, flaw, recount].into_iter().flatten() {
+    for note in [raised, flaw].into_iter().flatten() {
         print_to_stderr(format_args!("{file}: {note}"));
     }
 }

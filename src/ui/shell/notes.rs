@@ -171,7 +171,6 @@ fn content(note: &Note, app: &AppHandle, texts: RunTexts) -> Html {
         }
         Note::Errors(errors) => with_errors(&texts.problems(errors.len()), errors, texts),
         Note::WrongLesson(errors) => with_errors(texts.wrong_lesson(), errors, texts),
-        Note::Recount(note) => say(note.get(lang)),
         Note::Figure(figure) => figure_note(figure, lang),
         Note::FileTooLarge => say(&texts.too_large()),
         Note::UnknownSlide => say(texts.unknown_slide()),

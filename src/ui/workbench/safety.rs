@@ -16,7 +16,7 @@ use flotilla_explain::wording::{Rounded, why_impossible};
 use flotilla_raft::{Policy, Time};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::check::{Linearizability, Property, Violation};
-use flotilla_simulator::scenario::{RecountNote, Verb};
+use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::Config;
 use flotilla_text::i18n::list;
 use yew::prelude::*;
@@ -277,7 +277,6 @@ pub(crate) fn warnings(context: &RunContext) -> Html {
     html! {
         <div class="warnings">
             <StartWarning config={ByAddress::new(&context.run.config)} is_violated={!context.view.safety.violations.is_empty()} />
-            if let Some(note) = recount_note(context) { <p>{ note.get(context.lang) }</p> }
             if !policy.is_correct() {
                 <p>
                     { texts.changed_rules(&list(titles, context.lang)) }
@@ -289,14 +288,6 @@ pub(crate) fn warnings(context: &RunContext) -> Html {
             }
         </div>
     }
-}
-
-/// Only a run with the settings of the last opened file gets this note.
-fn recount_note(context: &RunContext) -> Option<RecountNote> {
-    let violations = &context.view.safety.violations;
-    let note = violations.iter().find_map(RecountNote::of_violation)?;
-    let is_from_file = context.app.state().is_from_file(&context.run.config);
-    is_from_file.then_some(note)
 }
 
 /// Starts the run again by the right rules. A scenario repeats its steps.

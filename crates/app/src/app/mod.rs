@@ -728,13 +728,6 @@ impl App {
         self.sources.of_session(self.session())
     }
 
-    /// `true` if these are the settings of the file that was opened last.
-    pub fn is_from_file(&self, config: &Config) -> bool {
-        self.sources
-            .newest()
-            .is_some_and(|file| file.config == *config)
-    }
-
     pub fn details(&self) -> &DetailsState {
         if self.screen() == Screen::Prepare {
             &self.talk.details

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use flotilla_course::FigureMoment;
-use flotilla_simulator::scenario::{Error, RecountNote, Scenario};
+use flotilla_simulator::scenario::{Error, Scenario};
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::{LECTURE, Lecture, ShareError, SharedRun, decode};
 
@@ -81,11 +81,10 @@ impl App {
             }
         };
 
-        let recount = RecountNote::of(&shared.branches[0]);
         run.session.act(Act::OpenLink(Rc::new(shared)))?;
         run.set_arrival(Some(Arrival::Shared));
         self.cx.show(screen);
-        self.cx.note = recount.map(Note::Recount);
+        self.cx.note = None;
         Ok(())
     }
 
@@ -108,7 +107,6 @@ impl App {
     }
 
     fn open_lecture(&mut self, lecture: Lecture, shown: usize) -> Result<(), Obstacle> {
-        let recount = recount_note(&lecture);
         self.talk.shelve_lecture_for(&lecture, &mut self.cx);
         self.talk
             .run
@@ -118,7 +116,7 @@ impl App {
         self.talk.run.set_arrival(Some(Arrival::Paused));
         self.talk.presented_from = Screen::Prepare;
         self.cx.show(self.talk.screen());
-        self.cx.note = recount.map(Note::Recount);
+        self.cx.note = None;
         Ok(())
     }
 
@@ -184,7 +182,7 @@ impl App {
                 ..
             } if self.screen() == Screen::Composer => {
                 self.composer.open(&scenario, &text, &mut self.cx);
-                self.cx.note = RecountNote::of(&scenario).map(Note::Recount);
+                self.cx.note = None;
             }
             Content::Text {
                 name,
@@ -383,15 +381,6 @@ fn opening_note(file_name: String, file: &RunFile, chosen: Option<usize>) -> Opt
         return Some(Note::WrongLesson(errors));
     }
 
-    let recount = match file {
-        RunFile::Scenario(scenario) => RecountNote::of(scenario),
-        RunFile::Figure(_) => None,
-        RunFile::Lecture(lecture) => recount_note(lecture),
-    };
-    if let Some(recount) = recount {
-        return Some(Note::Recount(recount));
-    }
-
     match file {
         // The note would cover the lesson's card.
         RunFile::Scenario(scenario) if scenario.lesson.is_some() && chosen.is_none() => None,
@@ -400,9 +389,4 @@ fn opening_note(file_name: String, file: &RunFile, chosen: Option<usize>) -> Opt
         RunFile::Lecture(lecture) if lecture.title.is_empty() => Some(Note::Opened(file_name)),
         RunFile::Lecture(lecture) => Some(Note::Opened(lecture.title.clone())),
     }
-}
-
-fn recount_note(lecture: &Lecture) -> Option<RecountNote> {
-    let mut branches = lecture.runs.iter().flat_map(|run| &run.branches);
-    branches.find_map(RecountNote::of)
 }

@@ -236,30 +236,17 @@ fn wrong_address_says_what_is_wrong() {
 }
 
 #[test]
-fn file_that_counted_a_majority_opens_with_a_note() {
+fn file_with_another_count_of_copies_opens_like_any_other() {
     let mut tab = Tab::new();
     let file = project_file("examples/wrong-rules/vote-without-log-check.toml");
-    tab.drop_file("same.toml", &file);
-    assert!(matches!(tab.app.note(), Some(Note::Opened(_))));
     tab.drop_file(
-        "other.toml",
+        "all.toml",
         &file.replace(
             "\"vote-without-log-check\"",
             "['vote-without-log-check', 'commit-needs-all']",
         ),
     );
-    assert!(matches!(tab.app.note(), Some(Note::Recount(_))));
-}
-
-#[test]
-fn lecture_that_counted_a_majority_opens_with_a_note() {
-    let mut tab = Tab::new();
-    tab.drop_file(
-        "lecture.toml",
-        "title = 'L'\n[[run]]\ntitle = 'A'\n[[run]]\ntitle = 'B'\nraft = { mutant = 'commit-needs-all' }\n\
-         step = [{ at = '1s', crash = 'follower' }, { expect = { can_commit = true } }]",
-    );
-    assert!(matches!(tab.app.note(), Some(Note::Recount(_))));
+    assert!(matches!(tab.app.note(), Some(Note::Opened(_))));
 }
 
 #[test]

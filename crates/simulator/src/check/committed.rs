@@ -262,7 +262,7 @@ const MIX_LOGS: &[RuleChange] = &[
 ];
 
 /// `true` if these rules can give the logs different entries of one term.
-pub(crate) fn can_mix_logs(config: &Config) -> bool {
+fn can_mix_logs(config: &Config) -> bool {
     let policy = config.raft.policy;
     let elects_minority = (1..=config.nodes.len() / 2).contains(&usize::from(policy.vote_quorum()));
     !policy.is_correct()

@@ -23,7 +23,6 @@ mod snapshots;
 mod suspects;
 mod terms;
 
-pub(crate) use committed::can_mix_logs;
 pub use committed::{CommittedEntries, TermPrefix};
 pub use count::{Count, QuorumSize};
 pub use detail::Detail;

@@ -8,7 +8,6 @@ mod format;
 pub mod lesson;
 mod placed_clients;
 mod recorded;
-mod recount;
 mod report;
 mod resolve;
 mod runner;
@@ -27,7 +26,6 @@ pub use format::{
     probability, quoted, verb_name, with_comments_of, with_until, write,
 };
 pub use recorded::RecordedCluster;
-pub use recount::RecountNote;
 pub use report::{FailureReport, NodeReport, OpsReport, Report, ViolationReport};
 pub use resolve::RoleHolders;
 pub use runner::condition::{ConditionOutcome, TimedCondition};

@@ -6,8 +6,8 @@ use flotilla_explain::facts::EntryStanding;
 use flotilla_explain::facts::marks::is_stranded;
 use flotilla_explain::{Explained, Run};
 use flotilla_raft::{LogIndex, NodeId, Term};
-use flotilla_simulator::check::Property;
-use flotilla_simulator::scenario::{Advance, RecountNote};
+use flotilla_simulator::check::{Detail, Property};
+use flotilla_simulator::scenario::Advance;
 use test_support::{at_millis, s, scenario};
 
 use super::{entry, steps, told};
@@ -119,10 +119,7 @@ fn entry_that_needs_all_must_stay_on_all() {
     let run = needs_all_after("wipe = 'S5'");
     let violation = &run.monitor().violations()[0];
     assert_eq!(violation.property, Property::CommitStability);
-    assert_eq!(
-        RecountNote::of_violation(violation),
-        Some(RecountNote::ByRules)
-    );
+    assert!(matches!(violation.detail, Detail::NotAllKeep(..)));
 }
 
 #[test]
@@ -167,17 +164,17 @@ fn leader_completeness_covers_undeclared_entries() {
 }
 
 /// A follower appends commands itself, so it can have entries of a term at other indices than the leader's log.
-fn shifted_logs(seed: u64, last_step: &str) -> Run {
+fn shifted_logs(seed: u64) -> Run {
     Run::of(scenario(&format!(
         "title = 'T'\nseed = {seed}\nuntil = '5s'\nraft = {{ mutant = 'follower-appends-command', election_timeout = '100ms..140ms' }}
-         step = [{{ at = '1ms', chaos = {{ until = '4s' }} }}, {{ load = {{ until = '4s', rate = 10 }} }}, {last_step}]"
+         step = [{{ at = '1ms', chaos = {{ until = '4s' }} }}, {{ load = {{ until = '4s', rate = 10 }} }}]"
     )))
 }
 
 #[test]
 fn only_copies_at_the_same_index_commit_an_entry() {
     for seed in 1..=test_support::seeds(100) {
-        let mut run = shifted_logs(seed, "");
+        let mut run = shifted_logs(seed);
         // The indices of each server's entries from a term, as they last were during that term.
         let mut stored = BTreeMap::<(Term, NodeId), Vec<LogIndex>>::new();
         let mut committed = LogIndex::ZERO;
@@ -208,12 +205,4 @@ fn only_copies_at_the_same_index_commit_an_entry() {
             );
         }
     }
-}
-
-#[test]
-fn file_that_expects_the_loss_of_unlike_copies_gets_a_note() {
-    let note = |last_step| RecountNote::of(shifted_logs(1, last_step).scenario());
-    let expects_loss = "{ at = '5s', expect = { violates = 'leader-completeness' } }";
-    assert_eq!(note(expects_loss), Some(RecountNote::UnlikeCopies));
-    assert_eq!(note(""), None);
 }

@@ -16,7 +16,6 @@ use flotilla_app::grading::{FileRole, Grades, Grading, GradingMsg};
 use flotilla_app::job::JobKind;
 use flotilla_course::draft::{HomeworkOrigin, MatchingHomework};
 use flotilla_grading::{FileRemark, doubt_about_dates, has_work};
-use flotilla_simulator::scenario::RecountNote;
 use flotilla_text::i18n::list;
 pub(in crate::ui::places) use notes::notes_beside_run;
 use table::GradeTable;
@@ -114,7 +113,6 @@ impl GradingView<'_> {
                 if let Some(assignment) = &self.grading.assignment {
                     { texts.assignment(assignment.lesson.title.get(texts.lang()), assignment.tasks.len() + assignment.experiments.len()) }{ " " }
                     { button("link", texts.change(), self.once(|| GradingMsg::RemoveAssignment)) }
-                    if let Some(note) = RecountNote::of(&assignment.scenario) { <br />{ "⚠ " }{ note.get(texts.lang()) } }
                 } else if let Some(file) = &self.grading.no_assignment {
                     <span class="bad">{ texts.no_assignment(file) }</span>
                 } else {
