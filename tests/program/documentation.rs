@@ -1,5 +1,5 @@
-//! Checks the Markdown documentation: every scenario in it parses and meets its expectations, and
-//! every link has a target.
+//! Checks the Markdown documentation: every scenario in it parses and meets its expectations,
+//! every link has a target, and every table is whole.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -88,4 +88,55 @@ fn document_links_resolve() {
             }
         }
     }
+}
+
+/// The numbers of the lines, from 1, whose table has another number of cells in its heading.
+fn uneven_rows(document: &str) -> Vec<usize> {
+    let mut uneven = Vec::new();
+    let mut is_code = false;
+    let mut heading_bars = None;
+
+    for (number, line) in (1..).zip(document.lines().map(str::trim)) {
+        if line.starts_with("```") {
+            is_code = !is_code;
+        }
+
+        // Only an empty line ends a table, so the rest of a wrapped row is a row, too.
+        if is_code || line.is_empty() {
+            heading_bars = None;
+            continue;
+        }
+
+        // A bar divides cells even between backticks, unless it is escaped.
+        let bars = line.replace(r"\|", "").matches('|').count();
+        match heading_bars {
+            None if line.starts_with('|') => heading_bars = Some(bars),
+            Some(expected) if bars != expected => uneven.push(number),
+            None | Some(_) => {}
+        }
+    }
+    uneven
+}
+
+#[test]
+fn table_rows_have_as_many_cells_as_their_heading() {
+    let mut uneven = Vec::new();
+    for (path, document) in documents() {
+        for line in uneven_rows(&document) {
+            uneven.push(format!("{}:{line}", path.display()));
+        }
+    }
+    assert!(
+        uneven.is_empty(),
+        "keep each row on one line, and escape each bar inside a cell: {uneven:#?}"
+    );
+}
+
+#[test]
+fn wrapped_row_and_bare_bar_are_uneven() {
+    let table = "| a | b |\n| --- | --- |\n";
+    assert_eq!(uneven_rows(&format!("{table}| one | two\nmore |")), [3, 4]);
+    assert_eq!(uneven_rows(&format!("{table}| `x | y` | z |")), [3]);
+    assert_eq!(uneven_rows(&format!("{table}| `x \\| y` | z |")), [0; 0]);
+    assert_eq!(uneven_rows(&format!("```\n{table}| x |\n```")), [0; 0]);
 }
