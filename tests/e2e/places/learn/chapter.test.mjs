@@ -82,6 +82,23 @@ walk("the switch shows the harm that a rule prevents", async (page) => {
   assert.deepEqual(await boxes(page), before);
 }, { ...LAPTOP, startsBlank: true });
 
+walk("a mouse can press Next in every figure", async (page) => {
+  const covered = [];
+  for (const chapter of ["raft-in-real-systems", "how-raft-works"]) {
+    await open(page, "en", chapter);
+    for (const id of await page.locator("[data-figure]").evaluateAll((all) => all.map((one) => one.dataset.figure))) {
+      const shown = await scrollTo(page, id);
+      const place = () => shown.locator(".figure-place").getAttribute("data-place");
+      const before = await place();
+      // Playwright's own click would scroll and try again until nothing covers the button.
+      const { x, y, width, height } = await shown.locator("[data-press=next]").boundingBox();
+      await page.mouse.click(x + width / 2, y + height / 2);
+      await eventually(async () => assert.notEqual(await place(), before)).catch(() => covered.push(id));
+    }
+  }
+  assert.deepEqual(covered, []);
+}, { ...LAPTOP, startsBlank: true });
+
 walk("on a phone, a reader shortens a lease with the switch, and finds it again in the lab", async (page) => {
   await open(page, "en", "raft-in-real-systems");
   for (const [, height] of await boxes(page)) assert(height <= 664, `a figure is ${height} px high`);
