@@ -81,7 +81,7 @@
 
     // Only the first choice of a visit counts, so nobody gets it right by trying all.
     function choose(choice, place) {
-      if (hasChosen || choice.open) return;
+      if (hasChosen || choice === chosen) return;
       hasChosen = true;
 
       if (choice.classList.contains("is-right")) keep(`${prefix}${place}`, isOfQuiz);
@@ -90,6 +90,11 @@
 
     // The browser also opens a choice by itself, to show a word that the reader searches for. That is no answer.
     choices.forEach((choice, place) => choice.firstElementChild.addEventListener("click", () => choose(choice, place)));
+  }
+
+  // An open choice stays open, or the second half of a double click would hide its verdict.
+  for (const summary of document.querySelectorAll(".quiz summary")) {
+    summary.addEventListener("click", (event) => summary.parentElement.open && event.preventDefault());
   }
 
   // A page in somebody else's frame stores nothing.

@@ -171,7 +171,8 @@ walk("captions and questions work in print, and without their file or a script",
 walk("the chapter remembers first choices, and Learn leads back to a missed question", async (page) => {
   const quiz = (id) => page.locator(`#question-${id}`);
   await open(page);
-  await quiz("overtaken").getByText("It is 6.").click();
+  await quiz("overtaken").getByText("It is 6.").dblclick();
+  await reads(quiz("overtaken").locator("p:visible"), /^Correct\./);
   await quiz("two-of-four").getByText("Yes, half of the servers have it.").click();
   await quiz("two-of-four").getByText("No, it needs one more copy.").click();
   await page.reload();
