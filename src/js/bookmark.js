@@ -1,5 +1,5 @@
 // Keeps the reader's place and choices in a chapter under `Stored::Progress`, which crates/app/src/learn/path.rs reads.
-// The line `chapter/NAME/ANCHOR` names the section, and `chapter/NAME` says that the reader has reached the end.
+// The line `chapter/NAME/ANCHOR` names the section. It moves only when the reader reads on from there.
 // `question/NAME/ID/CHOICE` is the first choice at a question, counted from 0. The word `done` follows a wrong one, until
 // the reader chooses right in a later visit.
 (() => {
@@ -26,40 +26,40 @@
   }
 
   const headings = Array.from(document.querySelectorAll("main > h2"));
-  const end = document.querySelector(".onward");
-  // A section that the reader only scrolls past is not their place.
+  /** The reader is in the section that has this distance from the top of the window, in pixels. */
+  const READING_LINE = 250;
+  /** The reader has only scrolled past a section that they left sooner than this. */
   const REST_MILLIS = 200;
-  let section;
+  /** Stands for the introduction among the indices of the headings. */
+  const START = -1;
+  /** The section in which the reader rested last. An address with an anchor does not begin at the start. */
+  let lastSection = location.hash ? undefined : START;
   let rest;
 
-  // A reader who comes back for a missed question keeps their place, until they read past it.
-  const isReview = location.hash.startsWith("#question-");
-  const left = headings.findLastIndex((heading) => storedLines().includes(`${chapter}/${heading.id}`));
+  const topOf = (section) => headings[section].getBoundingClientRect().top;
 
-  function mark(heading) {
-    if (!heading || heading === section) return;
-    section = heading;
-    if (isReview && headings.indexOf(heading) < left) return;
-    keep(`${chapter}/${section.id}`, (old) => old.startsWith(`${chapter}/`));
+  /** After the closing sections, the next reading begins at the start. */
+  function storedPlace() {
+    const lines = storedLines();
+    const place = headings.findLastIndex((heading) => lines.includes(`${chapter}/${heading.id}`));
+    return headings[place]?.classList.contains("closing") ? START : place;
   }
 
-  function finish() {
-    mark(headings.at(-1));
-    keep(chapter, (old) => old === chapter);
+  /** In a tall window, the last headings never reach the reading line. */
+  function shownSection() {
+    const isAtBottom = window.scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+    return headings.findLastIndex((_, section) => isAtBottom || topOf(section) < READING_LINE);
   }
 
-  // A look at the end from further up moves nothing.
+  /** To read on is to go from one's place to the next section, or over short ones that take less than a screen. */
   function followReader() {
     rest = undefined;
-    const seesEnd = end && end.getBoundingClientRect().top < innerHeight;
-    if (!seesEnd) mark(headings.findLast((heading) => heading.getBoundingClientRect().top < innerHeight / 2));
-    else if (isNearEnd()) finish();
-  }
+    const place = storedPlace();
+    const section = shownSection();
+    const readsOn = lastSection === place && section > place && topOf(section) - topOf(place + 1) < innerHeight;
+    lastSection = section;
 
-  // The section that the reader has rested at ends on this screen, or on the one before.
-  function isNearEnd() {
-    const next = headings[headings.indexOf(section) + 1];
-    return section && (!next || next.getBoundingClientRect().top > -innerHeight);
+    if (readsOn) keep(`${chapter}/${headings[section].id}`, (old) => old.startsWith(`${chapter}/`));
   }
 
   function awaitRest() {
@@ -102,5 +102,5 @@
   document.querySelectorAll(".quiz[id]").forEach(rememberChoice);
   addEventListener("scroll", awaitRest, { passive: true });
   addEventListener("pagehide", () => rest && followReader());
-  end?.addEventListener("click", finish);
+  awaitRest();
 })();

@@ -83,7 +83,14 @@ fn block_html(block: &Block<'_>, chapter: &str, edition: &Edition) -> Result<Str
     let element = |tag: &str, english: &str| element(tag, english, chapter, edition);
     let plain = |english: &str| escaped(edition.translated(Some(chapter), english));
     Ok(match block {
-        Block::Heading { text, id, .. } => format!("<h2 id=\"{id}\">{}</h2>\n", plain(text)),
+        Block::Heading { text, id, about } => {
+            // *Learn* does not list a section without keywords, so `bookmark.js` takes it for the end.
+            let class = match about.get("keywords") {
+                Some(_) => "",
+                None => " class=\"closing\"",
+            };
+            format!("<h2 id=\"{id}\"{class}>{}</h2>\n", plain(text))
+        }
         Block::Slide(_) | Block::Ask(_) => String::new(),
         Block::Rule(text) => {
             format!("<div class=\"rule\">{}</div>\n", element("p", text))

@@ -147,7 +147,9 @@ impl ReaderProgress {
                 .map(|lesson| self.is_done(lesson))
                 .collect(),
             PathPart::Chapter(chapter) => {
-                vec![self.of(format!("chapter/{}", chapter.name)).is_some()]
+                // Older pages stored this line when the reader reached the end.
+                let is_ticked = self.of(format!("chapter/{}", chapter.name)).is_some();
+                vec![is_ticked || self.first_unanswered(chapter).is_none()]
             }
             PathPart::BeTheServer => ServerQuestion::all()
                 .map(|question| self.has_settled(question))
@@ -175,14 +177,28 @@ impl ReaderProgress {
         section.or(chapter.sections.last())
     }
 
-    /// Like [`Self::bookmark`], but `None` at the end of a finished chapter.
-    pub fn section_to_continue(
-        &self,
-        chapter: &'static CourseChapter,
-    ) -> Option<&'static ChapterSection> {
-        let is_at_end = self.bookmark_index(chapter)? == chapter.sections.len();
-        let is_over = is_at_end && self.has_finished(PathPart::Chapter(chapter));
-        self.bookmark(chapter).filter(|_| !is_over)
+    /// Like [`Self::bookmark`], but `None` once the reader has read on to the end.
+    pub fn section_to_continue(&self, chapter: &CourseChapter) -> Option<&'static ChapterSection> {
+        chapter.sections.get(self.bookmark_index(chapter)?)
+    }
+
+    /// The anchor to which *Continue* leads: the reader's section, or after the end the first question that is still to do.
+    pub fn anchor_to_continue(&self, chapter: &'static CourseChapter) -> Option<String> {
+        if let Some(section) = self.section_to_continue(chapter) {
+            return Some(section.anchor.to_owned());
+        }
+
+        let part = PathPart::Chapter(chapter);
+        if !self.has_begun(part) || self.has_finished(part) {
+            return None;
+        }
+        Some(format!("question-{}", self.first_unanswered(chapter)?.id))
+    }
+
+    fn first_unanswered(&self, chapter: &CourseChapter) -> Option<&'static ChapterQuestion> {
+        let answered = self.answered(chapter);
+        let mut questions = chapter.questions.iter();
+        questions.find(|&question| answered.iter().all(|&(other, _)| other != question))
     }
 
     /// The closing sections are not listed, and come after the last one. An import can add a bookmark: the further one

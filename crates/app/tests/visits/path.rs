@@ -99,6 +99,27 @@ fn main_button_continues_where_the_student_is() {
     }
 }
 
+#[test]
+fn chapter_is_done_when_its_questions_are_answered() {
+    for chapter in CHAPTERS {
+        let mut tab = Tab::new();
+        import(
+            &mut tab,
+            &format!("chapter/{}/check-yourself", chapter.name),
+        );
+
+        // A wrong answer counts too.
+        for question in chapter.questions {
+            let progress = &tab.app.learn().progress;
+            assert!(!progress.has_finished(PathPart::Chapter(chapter)));
+            let line = format!("question/{}/{}/0 done", chapter.name, question.id);
+            import(&mut tab, &line);
+        }
+        let progress = &tab.app.learn().progress;
+        assert!(progress.has_finished(PathPart::Chapter(chapter)));
+    }
+}
+
 /// Opens *Learn* in a new tab of the same browser, and follows the tour's *Continue*. Returns the id of the card.
 fn continue_tour(earlier: &Tab) -> Option<String> {
     let mut tab = Tab::open(earlier.browser(), "learn");

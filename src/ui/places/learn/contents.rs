@@ -189,7 +189,7 @@ impl Contents<'_> {
     fn opener(&self, part: PathPart, title: &str) -> Html {
         let progress = &self.learn.progress;
         let has_place = match part {
-            PathPart::Chapter(chapter) => progress.section_to_continue(chapter).is_some(),
+            PathPart::Chapter(chapter) => progress.anchor_to_continue(chapter).is_some(),
             PathPart::Tour | PathPart::BeTheServer | PathPart::Lessons => {
                 self.continuation(part).is_some()
             }
@@ -211,8 +211,8 @@ impl Contents<'_> {
         match part {
             PathPart::Chapter(chapter) => {
                 let page = plain_page(chapter.name, self.texts.lang());
-                match progress.section_to_continue(chapter) {
-                    Some(section) => format!("{page}#{}", section.anchor),
+                match progress.anchor_to_continue(chapter) {
+                    Some(anchor) => format!("{page}#{anchor}"),
                     None => page,
                 }
             }

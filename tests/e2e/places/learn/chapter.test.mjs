@@ -20,6 +20,23 @@ async function scrollTo(page, id) {
   return figure(page, id);
 }
 
+/** Brings an element to the top, and stays longer than the chapter needs to take that for a rest. */
+async function restAt(page, selector) {
+  await page.locator(selector).evaluate(async (element) => {
+    element.scrollIntoView();
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    await new Promise((resolve) => setTimeout(resolve, 250));
+  });
+}
+
+/** Rests in each section, up to this one. */
+async function readUpTo(page, anchor) {
+  const anchors = await page.locator("main > h2").evaluateAll((all) => all.map((heading) => heading.id));
+  for (const passed of anchors.slice(0, anchors.indexOf(anchor) + 1)) await restAt(page, `#${passed}`);
+}
+
+const storedPlace = (page) => page.evaluate(() => localStorage.getItem("flotilla-lessons")?.match(/^chapter.*/gm)?.join());
+
 walk("a reader crashes a leader in the text, and continues that run in the lab", async (page) => {
   await goTo(page, words.learn);
   await page.getByRole("link", { name: /How Raft works/ }).click();
@@ -179,8 +196,8 @@ walk("the chapter remembers first choices, and Learn leads back to a missed ques
   await reads(quiz("overtaken").locator("p:visible"), /^Correct\./);
   await reads(quiz("two-of-four").locator("p:visible"), /^Not quite\. Two halves/);
 
-  await page.locator("#what-must-be-on-disk").evaluate((heading) => heading.scrollIntoView());
-  await page.waitForFunction(() => localStorage.getItem("flotilla-lessons").includes("what-must-be-on-disk"));
+  await restAt(page, "h1");
+  await readUpTo(page, "what-must-be-on-disk");
   await page.goto("index.html#learn");
   await page.getByText(/^2 of \d+ questions answered\.$/).waitFor();
   await page.getByText("One missed question").click();
@@ -193,6 +210,51 @@ walk("the chapter remembers first choices, and Learn leads back to a missed ques
   await page.getByText(/^2 of \d+ questions answered\.$/).waitFor();
   await counts(page.getByText("One missed question"), 0);
   await counts(page.getByText("You were at “What must be on disk”."), 1);
+}, { ...LAPTOP, startsBlank: true });
+
+walk("a reader's place moves only when they read on from it", async (page) => {
+  const place = "chapter/how-raft-works/electing-a-leader";
+  const step = page.locator(".path > li").nth(1);
+  await open(page);
+  await readUpTo(page, "electing-a-leader");
+  assert.equal(await storedPlace(page), place);
+
+  // From the place, the contents lead further down and further up.
+  for (const [title, anchor] of [["Repairing a log", "repairing-a-log"], ["One server and its log", "one-server-and-its-log"]]) {
+    await restAt(page, "#electing-a-leader");
+    await link(page.getByRole("navigation"), title).click();
+    await restAt(page, `#${anchor}`);
+    assert.equal(await storedPlace(page), place, title);
+  }
+
+  // The reader follows a result of the search, and reads from there to the end.
+  await page.goto("index.html#search/cheat+sheet");
+  await link(page, "The rules on one page").click();
+  for (const selector of ["#the-rules-on-one-page", "#check-yourself", ".onward"]) await restAt(page, selector);
+  await link(page.locator(".onward"), "Be the server").click();
+  await loaded(page);
+  assert.equal(await storedPlace(page), place);
+
+  await goTo(page, words.learn);
+  await reads(step, /^2.*You were at “Electing a leader”/s);
+  await link(step, "Continue: How Raft works").click();
+  await page.locator("#electing-a-leader:target").waitFor();
+  await restAt(page, "#electing-a-leader");
+  await restAt(page, "#one-write-step-by-step");
+  assert.equal(await storedPlace(page), "chapter/how-raft-works/one-write-step-by-step");
+
+  // At the end, the chapter still waits for its questions.
+  await readUpTo(page, "where-to-go-next");
+  await page.locator("#question-clock-command summary").first().click();
+  await link(page, "Learn").click();
+  await reads(step, /^2.*1 of \d+ questions answered/s);
+  await link(step, "Continue: How Raft works").click();
+  await page.locator("#question-overtaken:target").waitFor();
+
+  // A second reading has a place again.
+  await restAt(page, "h1");
+  await readUpTo(page, "five-servers-one-order");
+  assert.equal(await storedPlace(page), "chapter/how-raft-works/five-servers-one-order");
 }, { ...LAPTOP, startsBlank: true });
 
 walk("a press before the program shows progress, and then counts", async (page) => {

@@ -145,13 +145,14 @@ walk("the path fits a laptop, and follows the reader through a chapter", async (
   await goTo(page, words.learn);
 
   await link(page, "Start: How Raft works").click();
-  await link(page.getByRole("navigation"), "Repairing a log").click();
-  await page.waitForFunction(() => localStorage.getItem("flotilla-lessons")?.includes("repairing-a-log"));
+  await page.locator("#one-server-and-its-log").evaluate((heading) => heading.scrollIntoView());
+  await page.waitForFunction(() => localStorage.getItem("flotilla-lessons")?.includes("one-server-and-its-log"));
   await link(page, "Learn").click();
-  await page.getByText("You were at “Repairing a log”.").waitFor();
+  await page.getByText("You were at “One server and its log”.").waitFor();
   await main.click();
-  await reads(page.locator("h2:target"), /^Repairing a log$/);
+  await reads(page.locator("h2:target"), /^One server and its log$/);
 
+  for (const quiz of await page.locator(".quiz").all()) await quiz.locator("summary").first().click();
   await link(page.locator(".onward"), "Be the server").click();
   await page.getByText(/Question 1 of/).waitFor();
   await goTo(page, words.learn);
