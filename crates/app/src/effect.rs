@@ -82,6 +82,8 @@ pub enum Timer {
     Remember,
     /// Checks the editor's text, if it has not changed since this revision.
     CheckDraft(u32),
+    /// Stops waiting for the files of the course, if none has been requested or has arrived in the meantime.
+    CheckFiles,
 }
 
 impl Timer {
@@ -89,6 +91,7 @@ impl Timer {
         match self {
             Self::Remember => 2_000,
             Self::CheckDraft(_) => 150,
+            Self::CheckFiles => 5_000,
         }
     }
 }

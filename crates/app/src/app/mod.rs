@@ -232,6 +232,7 @@ impl App {
             && !matches!(
                 msg,
                 Msg::Fetched(..)
+                    | Msg::Timer(Timer::CheckFiles)
                     | Msg::Script(_)
                     | Msg::Learn(LearnMsg::OpenLoaded)
                     | Msg::Rules(RulesMsg::Judged(_))
@@ -281,6 +282,7 @@ impl App {
             Msg::Escape => self.escape(),
             Msg::Turn { back } => self.turn(back),
             Msg::Timer(Timer::CheckDraft(revision)) => self.editor.check(revision),
+            Msg::Timer(Timer::CheckFiles) => self.check_files(),
             Msg::Tick(_) | Msg::Timer(Timer::Remember) | Msg::Attend | Msg::Leave => {
                 unreachable!("`update` handles these")
             }

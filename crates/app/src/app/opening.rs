@@ -285,6 +285,12 @@ impl App {
         }
     }
 
+    pub(super) fn check_files(&mut self) {
+        self.learn.check_files(&mut self.cx);
+        self.composer
+            .open_awaited(&self.learn.library, &mut self.cx);
+    }
+
     pub(super) fn receive(&mut self, file: SiteFile, text: Result<String, String>) {
         match file {
             SiteFile::Lesson(_) | SiteFile::Answers | SiteFile::Keywords | SiteFile::Recaps => {

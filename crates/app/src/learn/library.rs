@@ -15,7 +15,7 @@ use flotilla_text::i18n::Lang;
 use super::cover::Cover;
 use super::reading::LessonState;
 use crate::context::Context;
-use crate::effect::{PageEffect, SiteFile};
+use crate::effect::{PageEffect, SiteFile, Timer};
 use crate::sources::is_same;
 use crate::storage::{Storage, Stored};
 
@@ -42,21 +42,55 @@ pub struct Library {
     awaited: Vec<SiteFile>,
     /// The files that could not be fetched or read, each with the reason.
     failed: Vec<(SiteFile, String)>,
+    /// The files whose requests have hung. They count as failed until they arrive, even while they are tried again.
+    overdue: Vec<SiteFile>,
+    traffic: Traffic,
+}
+
+/// The state of [`Timer::CheckFiles`].
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+enum Traffic {
+    /// The timer is not running.
+    #[default]
+    Unwatched,
+    /// No file has been requested or has arrived since the timer started.
+    Silent,
+    Moving,
 }
 
 impl Library {
-    /// Fetches a file unless it is here or on its way. A file that failed before is tried again.
-    pub(super) fn request(&mut self, file: SiteFile, cx: &mut Context) {
-        let is_here = match file {
+    fn has(&self, file: SiteFile) -> bool {
+        match file {
             SiteFile::Lesson(id) => self.scenario(id).is_some(),
             SiteFile::Answers => !self.topics.is_empty(),
             SiteFile::Keywords => self.keywords != Keywords::default(),
             _ => self.recaps.is_some(),
-        };
-        if !is_here && !self.awaited.contains(&file) {
-            self.failed.retain(|(other, _)| *other != file);
-            self.awaited.push(file);
-            cx.effects.push(PageEffect::Fetch(file));
+        }
+    }
+
+    /// Fetches a file unless it is here or on its way. A file that failed before is tried again.
+    pub(super) fn request(&mut self, file: SiteFile, cx: &mut Context) {
+        if self.has(file) || self.awaits(file) {
+            return;
+        }
+        self.failed.retain(|(other, _)| *other != file);
+        self.awaited.push(file);
+        cx.effects.push(PageEffect::Fetch(file));
+
+        if self.traffic == Traffic::Unwatched {
+            cx.effects.push(PageEffect::StartTimer(Timer::CheckFiles));
+        }
+        self.traffic = Traffic::Moving;
+    }
+
+    /// Gives up on the awaited files after a silence. A slow connection takes as long as it needs while files arrive.
+    pub(super) fn check_traffic(&mut self, cx: &mut Context) {
+        if self.traffic == Traffic::Moving && !self.awaited.is_empty() {
+            self.traffic = Traffic::Silent;
+            cx.effects.push(PageEffect::StartTimer(Timer::CheckFiles));
+        } else {
+            self.traffic = Traffic::Unwatched;
+            self.overdue.append(&mut self.awaited);
         }
     }
 
@@ -70,7 +104,17 @@ impl Library {
     }
 
     pub(super) fn receive(&mut self, file: SiteFile, text: Result<String, String>) {
+        // A request that hung can end after the one that replaced it.
+        if self.has(file) {
+            return;
+        }
+        if self.traffic == Traffic::Silent {
+            self.traffic = Traffic::Moving;
+        }
+
         self.awaited.retain(|other| *other != file);
+        self.overdue.retain(|other| *other != file);
+        self.failed.retain(|(other, _)| *other != file);
         self.index.take();
         if let Err(why) = text.and_then(|text| self.read(file, text)) {
             self.failed.push((file, why));
@@ -116,18 +160,23 @@ impl Library {
     }
 
     pub fn has_failures(&self) -> bool {
-        !self.failed.is_empty()
+        !self.failed.is_empty() || !self.overdue.is_empty()
     }
 
+    /// A file that has hung before does not count, so that it holds nothing up a second time.
     pub fn is_loading(&self) -> bool {
-        !self.awaited.is_empty()
+        self.awaited.iter().any(|file| !self.overdue.contains(file))
     }
 
     pub(super) fn awaits(&self, file: SiteFile) -> bool {
         self.awaited.contains(&file)
     }
 
+    /// `None` while the file is tried again.
     pub(super) fn failure(&self, file: SiteFile) -> Option<String> {
+        if self.overdue.contains(&file) && !self.awaits(file) {
+            return Some(format!("{}: timeout", file.path()));
+        }
         self.failed
             .iter()
             .find(|(other, _)| *other == file)

@@ -404,8 +404,24 @@ impl Learn {
         cx: &mut Context,
     ) {
         self.library.receive(file, text);
+        // The file can arrive after the page has given up on it.
+        if let Some(pending) = &mut self.pending
+            && matches!(file, SiteFile::Lesson(id) if id == pending.route.lesson)
+        {
+            pending.failure = None;
+        }
+        self.follow_library(cx);
+    }
+
+    pub(crate) fn check_files(&mut self, cx: &mut Context) {
+        self.library.check_traffic(cx);
+        self.follow_library(cx);
+    }
+
+    /// Goes on with the lesson or the recap that has waited for files.
+    fn follow_library(&mut self, cx: &mut Context) {
         self.open_pending(cx);
-        if let (Screen::Recap(series), None) = (cx.screen(), &self.recap) {
+        if let (Screen::Recap(series), None | Some(Err(_))) = (cx.screen(), &self.recap) {
             self.recap = recap::tiles(series, &self.progress, &mut self.library, cx);
         }
     }

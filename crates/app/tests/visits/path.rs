@@ -7,10 +7,10 @@ use flotilla_app::effect::SiteFile;
 use flotilla_app::learn::{CardMsg, Choice, LearnMsg, NextAction, NextStop, PathPart};
 use flotilla_app::route::Route;
 use flotilla_course::draft::ReadyWorksheet;
-use flotilla_course::{AnswerRun, CHAPTERS, CardMoment, LessonSeries, PATH, TOUR};
+use flotilla_course::{AnswerRun, CHAPTERS, CardMoment, LessonSeries, PATH, TOUR, all_lessons};
 use flotilla_text::i18n::Lang;
 
-use crate::browser::Tab;
+use crate::browser::{Tab, project_file};
 use crate::homework::press;
 use crate::progress_files::{delete, import};
 
@@ -209,4 +209,76 @@ fn lesson_that_was_not_fetched_can_be_tried_again() {
 
     tab.send(Msg::Learn(LearnMsg::Retry));
     assert!(tab.app.learn().shown_card().is_some());
+}
+
+/// Opens the search, and delivers all of its files but the lesson with this id.
+fn search_without(hanging: &str) -> Tab {
+    let mut tab = Tab::new();
+    tab.is_quick = false;
+    tab.follow("search/paxos");
+
+    for file in [SiteFile::Answers, SiteFile::Keywords] {
+        tab.send(Msg::Fetched(file, Ok(project_file(&file.path()))));
+    }
+    for lesson in all_lessons().filter(|lesson| lesson.id != hanging) {
+        let text = project_file(&format!("course/lessons/{}.toml", lesson.id));
+        tab.send(Msg::Fetched(SiteFile::Lesson(lesson.id), Ok(text)));
+    }
+    tab
+}
+
+#[test]
+fn search_goes_on_without_a_file_that_hangs() {
+    let finds = |tab: &Tab| {
+        let hits = tab.app.learn().library.search("paxos", Lang::English);
+        !hits.is_empty()
+    };
+    let mut tab = search_without("split-vote");
+    tab.wait();
+    assert!(!finds(&tab), "files were still arriving");
+
+    tab.wait();
+    assert!(finds(&tab));
+    assert!(tab.app.learn().library.has_failures());
+
+    // The button tries the file again, and the results stay.
+    tab.send(Msg::Learn(LearnMsg::ShowSearch));
+    assert!(finds(&tab));
+    assert!(tab.app.learn().library.has_failures());
+
+    tab.settle();
+    assert!(finds(&tab));
+    assert!(!tab.app.learn().library.has_failures());
+}
+
+#[test]
+fn lesson_that_hangs_says_so_and_opens_if_it_arrives() {
+    let mut tab = search_without("split-vote");
+    tab.follow("lesson/split-vote");
+    tab.wait();
+    tab.wait();
+    let pending = tab.app.learn().pending.as_ref().unwrap();
+    assert_eq!(
+        pending.failure.as_deref(),
+        Some("lessons/split-vote.toml: timeout")
+    );
+
+    tab.settle();
+    assert!(tab.app.learn().shown_card().is_some());
+}
+
+#[test]
+fn worksheet_and_recap_do_not_wait_for_ever() {
+    let mut tab = search_without(PATH[0].0);
+    tab.follow("lesson/worksheet-elections-3");
+    tab.wait();
+    tab.wait();
+    assert!(tab.app.learn().shown_card().is_some());
+
+    tab.follow("lesson/recap");
+    tab.wait();
+    tab.wait();
+    assert!(matches!(tab.app.learn().recap, Some(Err(_))));
+    tab.settle();
+    assert!(matches!(tab.app.learn().recap, Some(Ok(_))));
 }
