@@ -16,7 +16,7 @@ use crate::chapter::{CaptionPlace, FigurePlay, FigurePress};
 use crate::context::Context;
 use crate::effect::{PageEffect, SiteFile};
 use crate::learn::{CardStatus, ReaderProgress};
-use crate::route::Route;
+use crate::route::{CardRoute, Route};
 use crate::session::Session;
 use crate::session::view::{RoleView, Scene, SceneServer};
 use crate::stepper::CaptionPhase;
@@ -318,7 +318,10 @@ impl QuestionRound {
     }
 
     pub(crate) fn route(&self) -> Route {
-        Route::BeTheServer(self.name())
+        match self.question() {
+            Some(question) if self.is_review => Route::Review(CardRoute::parse(&question.key())),
+            Some(_) | None => Route::BeTheServer(self.name()),
+        }
     }
 
     fn name(&self) -> String {

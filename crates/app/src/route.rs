@@ -37,6 +37,8 @@ pub enum Route {
     BeTheServer(String),
     Recap(LessonSeries),
     Card(CardRoute),
+    /// A question in *Review missed questions*. Those of *Be the server* have `be-the-server` as their lesson.
+    Review(CardRoute),
     Exam(ExamRoute),
     Proof(Proven, ExamRoute),
     YourRaft,
@@ -188,14 +190,12 @@ impl Route {
                 Self::Search(SearchIndex::shortened(&words).replace('\n', "/"))
             }
 
-            Some((kind @ ("lesson" | "my-lesson"), key)) => {
-                let (lesson, card) = key.split_once('/').unwrap_or((key, ""));
-                Self::Card(CardRoute {
-                    lesson: decode(lesson).unwrap_or_else(|| lesson.to_owned()),
-                    card: decode(card).unwrap_or_else(|| card.to_owned()),
-                    is_custom: kind == "my-lesson",
-                })
-            }
+            Some(("lesson", key)) => Self::Card(CardRoute::parse(key)),
+            Some(("my-lesson", key)) => Self::Card(CardRoute {
+                is_custom: true,
+                ..CardRoute::parse(key)
+            }),
+            Some(("review", key)) => Self::Review(CardRoute::parse(key)),
             Some(("teach", rest)) => {
                 Self::parse_slides(rest).unwrap_or_else(|| Self::Link(address.to_owned()))
             }
@@ -263,19 +263,9 @@ impl fmt::Display for Route {
                 LessonSeries::Section(section) => write!(f, "lesson/recap/{}", section.anchor),
                 LessonSeries::Remaining => f.write_str("lesson/recap/putting-it-together"),
             },
-            Self::Card(CardRoute {
-                lesson,
-                card,
-                is_custom,
-            }) => {
-                let kind = if *is_custom { "my-lesson" } else { "lesson" };
-                write!(f, "{kind}/{}", encode(lesson))?;
-                if card.is_empty() {
-                    Ok(())
-                } else {
-                    write!(f, "/{}", encode(card))
-                }
-            }
+            Self::Card(card) if card.is_custom => write!(f, "my-lesson/{}", card.path()),
+            Self::Card(card) => write!(f, "lesson/{}", card.path()),
+            Self::Review(card) => write!(f, "review/{}", card.path()),
 
             Self::Exam(exam) => exam.fmt(f),
             Self::Proof(proven, exam) => write!(f, "proof/{proven}/{exam}"),
@@ -299,6 +289,21 @@ impl CardRoute {
             lesson: lesson.to_owned(),
             card: card.to_owned(),
             is_custom: false,
+        }
+    }
+
+    /// Reads `LESSON` or `LESSON/CARD` as a card of the course.
+    pub(crate) fn parse(path: &str) -> Self {
+        let (lesson, card) = path.split_once('/').unwrap_or((path, ""));
+        let [lesson, card] = [lesson, card].map(|id| decode(id).unwrap_or_else(|| id.to_owned()));
+        Self::of_course(&lesson, &card)
+    }
+
+    fn path(&self) -> String {
+        if self.card.is_empty() {
+            encode(&self.lesson)
+        } else {
+            format!("{}/{}", encode(&self.lesson), encode(&self.card))
         }
     }
 }

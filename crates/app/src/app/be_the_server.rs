@@ -5,8 +5,9 @@ use flotilla_course::{QUESTION_SETS, ServerQuestion};
 use super::App;
 use crate::be_the_server::{QuestionRound, RoundMsg};
 use crate::context::Context;
-use crate::learn::{Learn, LearnMsg};
+use crate::learn::{Learn, LearnMsg, key};
 use crate::note::Note;
+use crate::route::{CardRoute, Route};
 use crate::screen::Screen;
 
 impl App {
@@ -18,10 +19,9 @@ impl App {
     pub(super) fn open_question(&mut self, name: &str) {
         self.cx.show(Screen::BeTheServer);
         // The reader returns from a rule, and finds the verdict as it was.
-        if self
-            .round()
-            .and_then(QuestionRound::question)
-            .is_some_and(|shown| shown.id == name)
+        if let Some(round) = self.round()
+            && !round.is_review
+            && round.question().is_some_and(|shown| shown.id == name)
         {
             return;
         }
@@ -45,6 +45,19 @@ impl App {
             round.begin_at(place, |question| {
                 self.learn.progress.has_just_missed(question)
             });
+        }
+    }
+
+    /// Goes on with a review at this question. If it is open already, it keeps its answer.
+    pub(super) fn open_review(&mut self, card: CardRoute) {
+        let Some((question, _)) = ServerQuestion::with_key(&key(&card.lesson, &card.card)) else {
+            return self.learn.open_in_review(card, &mut self.cx);
+        };
+
+        if self.round().map(QuestionRound::route) == Some(Route::Review(card)) {
+            self.cx.show(Screen::BeTheServer);
+        } else {
+            self.review_question(question);
         }
     }
 

@@ -226,6 +226,7 @@ impl App {
             }
             Route::Recap(series) => self.learn.show_recap(series, cx),
             Route::Card(card) => self.learn.open(card, cx),
+            Route::Review(card) => self.open_review(card),
 
             Route::Exam(exam) => self.exam.open(exam, cx),
             Route::Proof(proven, of) => self.exam.open_proof(proven, of, cx),

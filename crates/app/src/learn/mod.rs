@@ -182,7 +182,11 @@ impl Learn {
     pub fn route(&self) -> Route {
         let pending = self.pending.as_ref().map(|pending| pending.route.clone());
         let card = pending.or_else(|| self.reading.as_ref().map(LessonState::route));
-        card.map_or(Route::Contents, Route::Card)
+        match card {
+            Some(card) if self.is_repeating => Route::Review(card),
+            Some(card) => Route::Card(card),
+            None => Route::Contents,
+        }
     }
 
     /// The open card, unless a message or the question for the student stands in its place.

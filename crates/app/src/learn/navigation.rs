@@ -380,13 +380,8 @@ impl Learn {
             return;
         }
 
-        let due = key.and_then(|key| key.split_once('/'));
-        match due.map(|(lesson, card)| CardRoute::of_course(lesson, card)) {
-            Some(route) => {
-                self.await_lesson(route, None, cx);
-                self.is_repeating = true;
-                self.open_pending(cx);
-            }
+        match key.map(CardRoute::parse) {
+            Some(route) => self.repeat(route, cx),
             None => self.show_contents(cx),
         }
     }

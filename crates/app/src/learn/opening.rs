@@ -45,31 +45,60 @@ impl PendingLesson {
 }
 
 impl Learn {
-    /// Shows the card that an address names. A card of the open lesson keeps its seed and its answer.
+    /// Shows the card that an address names.
     pub(crate) fn open(&mut self, route: CardRoute, cx: &mut Context) {
         self.remember(cx);
+        self.is_repeating = false;
 
-        if let Some(open) = self.reading.clone()
-            && open.lesson.id == route.lesson
-            && open.is_custom == route.is_custom
-            && let Some(place) = open
-                .lesson
-                .cards
-                .iter()
-                .position(|card| card.id == route.card)
-        {
-            self.pending = None;
-            if place == open.place && self.session.is_card() && !open.is_watched {
-                return cx.show(Screen::Card);
-            }
-            return self.go(&open, place, cx);
+        if self.show_in_open_lesson(&route, cx) {
+            return;
         }
-
         if route.is_custom && ReadyWorksheet::with_practice_id(&route.lesson).is_none() {
             self.open_stored(route, cx);
         } else {
             self.open_anew(route, cx);
         }
+    }
+
+    /// Shows the card that the address of a review names. Only the lessons of the course have reviews.
+    pub(crate) fn open_in_review(&mut self, route: CardRoute, cx: &mut Context) {
+        if library::find(&route.lesson).is_none() {
+            return self.open(route, cx);
+        }
+
+        self.remember(cx);
+        if !(self.is_repeating && self.show_in_open_lesson(&route, cx)) {
+            self.repeat(route, cx);
+        }
+    }
+
+    /// Asks the question of a card again, with a new seed.
+    pub(super) fn repeat(&mut self, route: CardRoute, cx: &mut Context) {
+        self.await_lesson(route, None, cx);
+        self.is_repeating = true;
+        self.open_pending(cx);
+    }
+
+    /// Shows a card of the open lesson with its seed and its answer. Returns `false` for any other card.
+    fn show_in_open_lesson(&mut self, route: &CardRoute, cx: &mut Context) -> bool {
+        let Some(open) = self.reading.clone() else {
+            return false;
+        };
+        if open.lesson.id != route.lesson || open.is_custom != route.is_custom {
+            return false;
+        }
+        let mut cards = open.lesson.cards.iter();
+        let Some(place) = cards.position(|card| card.id == route.card) else {
+            return false;
+        };
+
+        self.pending = None;
+        if place == open.place && self.session.is_card() && !open.is_watched {
+            cx.show(Screen::Card);
+        } else {
+            self.go(&open, place, cx);
+        }
+        true
     }
 
     /// Opens a card of a custom lesson that the browser has stored.
@@ -82,7 +111,6 @@ impl Learn {
         };
 
         cx.show(Screen::Card);
-        self.is_repeating = false;
         if let Err(why) = self.resume_custom(written, &route.card, cx) {
             self.fail(route, why);
         }
@@ -91,7 +119,14 @@ impl Learn {
     /// Fetches again what has failed.
     pub(super) fn retry(&mut self, cx: &mut Context) {
         match &self.pending {
-            Some(pending) if cx.screen() == Screen::Card => self.open(pending.route.clone(), cx),
+            Some(pending) if cx.screen() == Screen::Card => {
+                let route = pending.route.clone();
+                if self.is_repeating {
+                    self.repeat(route, cx);
+                } else {
+                    self.open(route, cx);
+                }
+            }
             Some(_) | None => self.library.request_lessons(cx),
         }
     }

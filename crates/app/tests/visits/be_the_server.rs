@@ -7,6 +7,7 @@ use flotilla_app::Msg;
 use flotilla_app::be_the_server::{QuestionStage, RoundMsg, ShownQuestion};
 use flotilla_app::chapter::FigureHarm;
 use flotilla_app::learn::{CardMsg, Choice, LearnMsg, PathPart};
+use flotilla_app::screen::Place;
 use flotilla_course::{CHAPTERS, QUESTION_SETS, ServerQuestion};
 use flotilla_decision::{ComparedValue, Decision, Dilemma, QuizAnswer};
 use flotilla_raft::{AppendResult, Body, LogIndex, Term};
@@ -329,29 +330,88 @@ fn a_missed_question_returns_once_and_progress_is_kept() {
     assert_eq!(tab.address(), "be-the-server/entries-1");
 }
 
-#[test]
-fn a_review_asks_the_missed_questions_of_sets_and_lessons() {
-    let lesson = "lesson/first-election/first-timer";
-    let missed = ["be-the-server/commits-2", "be-the-server/votes-4"];
-    let mut tab = Tab::open(&Rc::default(), lesson);
-    tab.send(Msg::Learn(LearnMsg::Card(CardMsg::Answer(Choice::NotSure))));
+/// Misses the questions at these addresses, and begins their review on the next day.
+fn review(missed: &[&str]) -> Tab {
+    let mut tab = Tab::new();
     for address in missed {
         tab.visit(address);
-        answer(&mut tab, false);
+        if address.starts_with("lesson/") {
+            tab.send(Msg::Learn(LearnMsg::Card(CardMsg::Answer(Choice::NotSure))));
+        } else {
+            answer(&mut tab, false);
+        }
     }
 
     tab.visit("learn");
     tab.browser().date.set(86_400_000);
     tab.reload();
-    assert_eq!(tab.app.learn().due().count(), 3);
+    assert_eq!(tab.app.learn().due().count(), missed.len());
 
     tab.send(Msg::Learn(LearnMsg::Review));
-    for (address, is_right) in missed.into_iter().zip([false, true]) {
-        assert_eq!(tab.address(), address);
+    tab
+}
+
+#[test]
+fn a_review_asks_the_missed_questions_of_sets_and_lessons() {
+    let missed = ["be-the-server/commits-2", "be-the-server/votes-4"];
+    let mut tab = review(&["lesson/first-election/first-timer", missed[0], missed[1]]);
+
+    for (key, is_right) in missed.into_iter().zip([false, true]) {
+        assert_eq!(tab.address(), format!("review/{key}"));
         answer_and_leave(&mut tab, is_right);
     }
-    assert_eq!(tab.address(), lesson);
+    assert_eq!(tab.address(), "review/first-election/first-timer");
     assert_eq!(tab.app.learn().due().count(), 1);
+}
+
+#[test]
+fn review_goes_on_after_a_reload() {
+    let mut tab = review(&[
+        "be-the-server/votes-4",
+        "lesson/first-election/first-timer",
+        "lesson/split-vote/voted-for-another",
+    ]);
+    tab.reload();
+    answer_and_leave(&mut tab, true);
+
+    for card in ["first-timer", "voted-for-another"] {
+        assert!(tab.address().ends_with(card), "{}", tab.address());
+        tab.reload();
+        tab.send(Msg::Learn(LearnMsg::Card(CardMsg::Answer(Choice::NotSure))));
+        // The first press skips the run.
+        for _ in 0..2 {
+            tab.send(Msg::Learn(LearnMsg::Card(CardMsg::GoOn)));
+        }
+    }
+    assert_eq!(tab.address(), "learn");
+}
+
+#[test]
+fn review_keeps_its_answer_during_a_look_at_the_lab() {
+    let mut tab = review(&["be-the-server/votes-4", "lesson/first-election/first-timer"]);
+    let look_at_lab = |tab: &mut Tab| {
+        tab.go_to(Place::Lab);
+        tab.go_to(Place::Learn);
+    };
+
+    answer(&mut tab, true);
+    look_at_lab(&mut tab);
+    assert!(shown(&tab).answer.is_some());
+    tab.send(Msg::Turn { back: false });
+
+    tab.send(Msg::Learn(LearnMsg::Card(CardMsg::Answer(Choice::NotSure))));
+    look_at_lab(&mut tab);
+    assert!(tab.app.learn().shown_card().unwrap().choice.is_some());
+    assert_eq!(tab.address(), "review/first-election/first-timer");
+}
+
+#[test]
+fn ordinary_address_of_a_question_ends_its_review() {
+    for address in ["be-the-server/votes-4", "lesson/first-election/first-timer"] {
+        let mut tab = review(&[address]);
+        tab.follow(address);
+        assert_eq!(tab.address(), address);
+    }
 }
 
 #[test]
