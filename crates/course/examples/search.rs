@@ -1,4 +1,4 @@
-//! Prints the definition and the first three answers that the page finds for each line of the input. Run it in the project's folder:
+//! Prints the definitions and the first three answers that the page finds for each line of the input. Run it in the project's folder:
 //!
 //! `cargo run --example search -p flotilla-course -- es < questions.txt`
 
@@ -28,8 +28,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         let line = line?;
         println!("{line}");
         let hits = index.find(&line);
-        if let Some(SearchHit::Definition(name, _)) = hits.first() {
-            println!("    definition: {}", name.get(lang));
+        for hit in &hits {
+            if let SearchHit::Definition(name, _) = hit {
+                println!("    definition: {}", name.get(lang));
+            }
         }
         for answer in hits.iter().filter_map(SearchHit::answer).take(3) {
             println!("    {}: {}", answer.id, answer.question.get(lang));

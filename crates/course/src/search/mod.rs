@@ -12,10 +12,11 @@ use flotilla_raft::RuleChange;
 use flotilla_rules::definition;
 use flotilla_simulator::scenario::lesson::{Lesson, Task};
 use flotilla_text::i18n::{Lang, Text, is_wide, text};
+use itertools::Itertools;
 pub use keywords::{Keywords, Query};
 use ranking::Ranking;
 use spelling::Spelling;
-use tokens::Tokenizer;
+use tokens::{Tokenizer, parts_between};
 use wordings::Wordings;
 
 use crate::answers::{AnswerTopic, ShortAnswer};
@@ -39,6 +40,12 @@ const WORKSHEET_WORDS: Text = text!(
     "worksheet homework assignment experiments exercises practice practise"
 );
 
+const COMPARING_WORDS: Text = text!(
+    /// Nobody sees these words. A search that has only them between terms of the glossary, as in "What is the difference
+    /// between term and index?", gets the definition of each term.
+    "and or vs versus difference differences between differ differs different compare compared comparison same"
+);
+
 #[derive(Clone, Debug)]
 pub enum SearchHit {
     Answer(Arc<ShortAnswer>),
@@ -47,7 +54,8 @@ pub enum SearchHit {
     Change(RuleChange),
     /// The name of a term of the glossary, and its meaning.
     Term(Text, Text),
-    /// A term that the query names and nothing else, as in "What is a leader?". It is the first result.
+    /// A term that the query names and nothing else, as in "What is a leader?", or that it compares with another term.
+    /// These results come first.
     Definition(Text, Text),
     /// The place *Exam questions*.
     Exam,
@@ -145,19 +153,52 @@ impl SearchIndex {
         let scores = self.ranking.scores(&subjects);
         let best = scores.iter().copied().fold(0.0, f64::max);
         let likenesses = self.wordings.likenesses(&readings);
+        let defined = self.defined_terms(query);
         let mut ranked = Vec::new();
-        for ((hit, score), likeness) in self.hits.iter().zip(scores).zip(likenesses) {
-            if let SearchHit::Term(name, meaning) = *hit
-                && subjects.iter().any(|subject| self.is_name(subject, name))
-            {
-                ranked.push((f64::INFINITY, SearchHit::Definition(name, meaning)));
-            } else if score > SCORE_SHARE_MIN * best {
-                ranked.push((score / best + WORDING_WEIGHT * likeness, hit.clone()));
+        for (index, (score, likeness)) in scores.into_iter().zip(likenesses).enumerate() {
+            if score > SCORE_SHARE_MIN * best && !defined.contains(&index) {
+                ranked.push((score / best + WORDING_WEIGHT * likeness, index));
             }
         }
-
         ranked.sort_by(|(one, _), (other, _)| other.total_cmp(one));
-        ranked.into_iter().map(|(_, hit)| hit).collect()
+
+        let definitions = defined.iter().filter_map(|&index| {
+            let (name, meaning) = self.hits[index].term()?;
+            Some(SearchHit::Definition(name, meaning))
+        });
+        let others = ranked
+            .into_iter()
+            .map(|(_, index)| self.hits[index].clone());
+        definitions.chain(others).collect()
+    }
+
+    /// The indices in `hits` of the term that the query names, or of those that it compares. Empty if it says anything else.
+    fn defined_terms(&self, query: &str) -> Vec<usize> {
+        if let Some(term) = self.named_term(query) {
+            return vec![term];
+        }
+
+        let comparing = [self.lang, Lang::English].map(|lang| COMPARING_WORDS.get(lang));
+        let mut parts = parts_between(query, &comparing.join(" "));
+        parts.retain(|part| self.tokenizer.words(part).iter().any(|word| word != "raft"));
+
+        let terms = parts.iter().map(|part| self.named_term(part));
+        match terms.collect::<Option<Vec<_>>>() {
+            Some(terms) if terms.len() > 1 => terms.into_iter().unique().collect(),
+            Some(_) | None => Vec::new(),
+        }
+    }
+
+    /// The index in `hits` of the term whose name is all that these words say.
+    fn named_term(&self, words: &str) -> Option<usize> {
+        let typed = self.tokens_of_query(words);
+        let reworded = self.in_our_words(&typed);
+        let subjects = [typed, reworded].map(without_raft);
+
+        let mut terms = self.hits.iter().map(SearchHit::term);
+        terms.position(|term| {
+            term.is_some_and(|(name, _)| subjects.iter().any(|subject| self.is_name(subject, name)))
+        })
     }
 
     /// `true` if a third of the words occur nowhere, so that any result fits only the others. Unknown pairs of Chinese
@@ -257,6 +298,15 @@ impl SearchHit {
             | Self::Definition(..)
             | Self::Exam
             | Self::Worksheet(_) => None,
+        }
+    }
+
+    /// The name and the meaning of a term of the glossary.
+    const fn term(&self) -> Option<(Text, Text)> {
+        if let Self::Term(name, meaning) = *self {
+            Some((name, meaning))
+        } else {
+            None
         }
     }
 

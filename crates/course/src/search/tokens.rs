@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use flotilla_text::i18n::{Lang, is_wide};
 use rust_stemmers::{Algorithm, Stemmer};
 
-use super::keywords::{Keywords, plain_letters};
+use super::keywords::{COMMAS, Keywords, plain_letters};
 
 pub(super) struct Tokenizer {
     stemmer: Stemmer,
@@ -74,6 +74,26 @@ impl Tokenizer {
         }
         words
     }
+}
+
+/// Cuts a text at its commas, and at each of the words in `separators`. The parts have plain letters.
+pub(super) fn parts_between(text: &str, separators: &str) -> Vec<String> {
+    let separators = plain_letters(separators);
+    let separators = Vec::from_iter(separators.split_whitespace());
+
+    let mut parts = Vec::new();
+    for clause in text.split(COMMAS) {
+        let mut clause = plain_letters(clause);
+        // No spaces surround a Chinese word.
+        for word in separators.iter().filter(|word| word.starts_with(is_wide)) {
+            clause = clause.replace(word, &format!(" {word} "));
+        }
+
+        let words = Vec::from_iter(clause.split_whitespace());
+        let between = words.split(|word| separators.contains(word));
+        parts.extend(between.map(|words| words.join(" ")));
+    }
+    parts
 }
 
 /// Appends "commit Index" for `commitIndex`, because people write it both ways.

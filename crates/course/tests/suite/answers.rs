@@ -71,6 +71,11 @@ fn question_in_other_words_finds_its_answer() {
         ("What is PreVote for?", "pre-vote"),
         ("ackedLength", "next-and-match"),
         ("Is this history linearizable", "linearizable-history"),
+        ("difference between term and index", "log-entry"),
+        (
+            "difference between next index and match index",
+            "next-and-match",
+        ),
         ("figure 8", "figure-8"),
         ("byzan", "byzantine"),
         ("byzantien servers", "byzantine"),
@@ -94,6 +99,36 @@ fn question_in_other_words_finds_its_answer() {
         for (words, id) in english.into_iter().chain([(words, id)]) {
             assert_eq!(best_answer(&index, words), id, "{code}: {words}");
         }
+    }
+}
+
+#[test]
+fn question_about_signs_of_life_finds_the_heartbeats() {
+    let index = index(Lang::English);
+    for (words, id) in [
+        (
+            "How does a follower know that the leader is alive?",
+            "leader-alive",
+        ),
+        (
+            "how do nodes check if the master is still running",
+            "leader-alive",
+        ),
+        (
+            "How does the leader know that a follower is alive?",
+            "leader-alive",
+        ),
+        (
+            "How does a server know that it was removed?",
+            "removed-server",
+        ),
+        (
+            "Why ignore votes while a leader is alive?",
+            "removed-server",
+        ),
+        ("How do followers learn about a commit?", "followers-learn"),
+    ] {
+        assert_eq!(best_answer(&index, words), id, "{words}");
     }
 }
 
@@ -160,6 +195,51 @@ fn question_for_a_term_leads_with_its_definition() {
             );
         }
         assert!(index.find("leader crashes")[0].answer().is_some());
+    }
+}
+
+fn defined(index: &SearchIndex, words: &str) -> Vec<&'static str> {
+    let hits = index.find(words).into_iter();
+    let names = hits.map_while(|hit| match hit {
+        SearchHit::Definition(name, _) => Some(name.get(Lang::English)),
+        _ => None,
+    });
+    names.collect()
+}
+
+#[test]
+fn comparison_of_terms_leads_with_their_definitions() {
+    let index = index(Lang::English);
+    let comparisons: [(_, &[_]); _] = [
+        (
+            "What is the difference between term and index?",
+            &["term", "index"],
+        ),
+        (
+            "How does a learner differ from a follower?",
+            &["learner", "follower"],
+        ),
+        ("Is an epoch the same as an index?", &["term", "index"]),
+        (
+            "commit index vs. matchIndex",
+            &["commitIndex", "matchIndex"],
+        ),
+        (
+            "leader, follower or candidate",
+            &["leader", "follower", "candidate"],
+        ),
+        ("node vs server", &["server"]),
+        ("Are log entries the same?", &[]),
+        ("leader lease", &[]),
+        ("What if the leader crashes and a follower restarts?", &[]),
+    ];
+    for (words, names) in comparisons {
+        assert_eq!(defined(&index, words), names, "{words}");
+    }
+
+    for (_, name, _) in flotilla_course::glossary::terms(Lang::English) {
+        let words = format!("What is the difference between {name} and a term?");
+        assert_eq!(defined(&index, &words)[0], name);
     }
 }
 

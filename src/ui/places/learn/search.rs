@@ -8,7 +8,7 @@ use flotilla_app::screen::Place;
 use flotilla_course::{AnswerTopic, CHAPTERS, Query, SearchHit, SearchIndex, ShortAnswer};
 use flotilla_raft::RuleChange;
 use flotilla_rules::definition;
-use flotilla_text::i18n::{Text, catalogue, paragraph};
+use flotilla_text::i18n::{Text, catalogue, list, paragraph};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -50,6 +50,7 @@ catalogue! {
         closest_of_poor: "Nothing fits all of these words. The closest answer:";
         closest: "The closest answer:";
         definition: "The definition:";
+        definitions: "The definitions:";
         too_long(limit: usize): "A search can have at most {limit} characters. Ask in a sentence or two.";
         worked_example: "Example:";
         called(word: &str): "The lessons call this “{word}”.";
@@ -136,11 +137,16 @@ impl SearchScreen<'_> {
             return texts.too_long(SearchIndex::QUERY_CHARS_MAX).into();
         }
 
-        let defined = definition_in(hits).map(|(name, _)| name.get(lang));
-        let best =
-            defined.or_else(|| Some(hits.iter().find_map(SearchHit::answer)?.question.get(lang)));
+        let defined = Vec::from_iter(definitions_in(hits).map(|(name, _)| name.get(lang)));
+        let best = if defined.is_empty() {
+            let answer = hits.iter().find_map(SearchHit::answer);
+            answer.map(|answer| answer.question.get(lang).to_owned())
+        } else {
+            Some(list(&defined, lang))
+        };
         let outcome = match best {
-            Some(_) if defined.is_some() => texts.definition(),
+            Some(_) if defined.len() > 1 => texts.definitions(),
+            Some(_) if defined.len() == 1 => texts.definition(),
             Some(_) if library.fits_poorly(words) => texts.closest_of_poor(),
             Some(_) => texts.closest(),
             None if words.trim().is_empty() => "",
@@ -166,7 +172,7 @@ impl SearchScreen<'_> {
         let lang = self.texts.lang();
         html! {
             <div class="stack-top">
-                if let Some((name, meaning)) = definition_in(hits) {
+                for (name, meaning) in definitions_in(hits) {
                     <section class="best-answer tile stack" aria-label={name.get(lang)}>
                         <h3>{ name.get(lang) }</h3>
                         <p class="answer-text">{ meaning.get(lang) }</p>
@@ -309,12 +315,14 @@ impl SearchScreen<'_> {
     }
 }
 
-/// The name and the meaning of the term that the reader has asked for.
-fn definition_in(hits: &[SearchHit]) -> Option<(Text, Text)> {
-    let &SearchHit::Definition(name, meaning) = hits.first()? else {
-        return None;
-    };
-    Some((name, meaning))
+/// The name and the meaning of each term that the reader has asked for.
+fn definitions_in(hits: &[SearchHit]) -> impl Iterator<Item = (Text, Text)> {
+    hits.iter().map_while(|hit| {
+        let &SearchHit::Definition(name, meaning) = hit else {
+            return None;
+        };
+        Some((name, meaning))
+    })
 }
 
 fn group(title: &'static str, results: Vec<Html>, count_max: usize) -> Html {

@@ -24,6 +24,9 @@ walk("a reader asks from the lab, reads the answer and watches its run", async (
   await field.fill("What is a leader?");
   await reads(region(page, "leader"), /accepts the clients' commands/);
   assert(await region(page, "Other answers").locator("summary").nth(1).evaluate(isInSight));
+  await field.fill("What is the difference between term and index?");
+  await reads(region(page, "term"), /logical clock/);
+  await reads(region(page, "index"), /position of an entry/);
   await field.fill("leader ".repeat(150_000));
   await page.getByText(/^A search can have at most 500/).waitFor();
   await field.fill("zebra");
