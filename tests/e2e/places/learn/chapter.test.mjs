@@ -232,7 +232,7 @@ walk("a reader's place moves only when they read on from it", async (page) => {
   await link(page, "The rules on one page").click();
   for (const selector of ["#the-rules-on-one-page", "#check-yourself", ".onward"]) await restAt(page, selector);
   await link(page.locator(".onward"), "Be the server").click();
-  await loaded(page);
+  await page.getByText(/Question 1 of/).waitFor();
   assert.equal(await storedPlace(page), place);
 
   await goTo(page, words.learn);
