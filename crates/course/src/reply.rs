@@ -14,6 +14,51 @@ use super::students_copy::HELP;
 /// browser before the student did.
 pub const ANSWERED_BEFORE: &str = "*answered-before";
 
+/// A reply to a question or an exercise, read without its card. Only a student's first one counts.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FirstAnswer {
+    /// `None` for a question.
+    pub exercise: Option<ExerciseId>,
+    /// The version of the question. Stored replies may lack it.
+    version: Option<u32>,
+    /// The marks of the exercise, or the position and the hash of the chosen answer.
+    numbers: Vec<u64>,
+}
+
+impl FirstAnswer {
+    /// `None` for the notes on an experiment.
+    pub fn of_reply(reply: &str) -> Option<Self> {
+        let mut words = reply.split(' ').peekable();
+        let exercise = words.peek()?.parse().ok();
+        if exercise.is_some() {
+            let marks = words.skip(1).map(|word| word.parse().ok());
+            return Some(Self {
+                exercise,
+                version: None,
+                numbers: marks.collect::<Option<_>>()?,
+            });
+        }
+
+        let place = words.next()?.parse().ok()?;
+        let hash = words.next()?.parse().ok()?;
+        Some(Self {
+            exercise,
+            version: words.next().and_then(|version| version.parse().ok()),
+            numbers: vec![place, hash],
+        })
+    }
+
+    /// `true` if two replies to a card are for the same exercise, or for the same version of its question.
+    pub fn has_same_subject(&self, other: &Self) -> bool {
+        let versions = self.version.zip(other.version);
+        self.exercise == other.exercise && versions.is_none_or(|(one, other)| one == other)
+    }
+
+    pub fn agrees_with(&self, other: &Self) -> bool {
+        self.numbers == other.numbers
+    }
+}
+
 /// The position of the answer, and a hash of its text.
 pub fn of_choice(answers: &[Answer], place: usize) -> String {
     format!("{place} {}", text_hash(&answers[place]))
@@ -86,12 +131,12 @@ pub fn exercise(lesson: &str, card: &Card, first_name: &str) -> Option<ExerciseI
     let Task::Exercise { kind, level } = card.task else {
         return None;
     };
-    let seed = key(&format!(
-        "{lesson}/{} {}",
-        card.id,
-        first_name.to_lowercase()
-    ));
+    let seed = exercise_seed(lesson, &card.id, first_name);
     Some(ExerciseId { kind, level, seed })
+}
+
+pub fn exercise_seed(lesson: &str, card: &str, first_name: &str) -> u32 {
+    key(&format!("{lesson}/{card} {}", first_name.to_lowercase()))
 }
 
 /// The id of the exercise, and the marks as numbers.

@@ -10,6 +10,7 @@ use flotilla_simulator::scenario::lesson::{Card, Task};
 use flotilla_timeline::Moment;
 use flotilla_timeline::share::{SharedRun, encode, encode_file, student_name};
 
+use super::answered_before;
 use super::progress::key;
 use super::reading::{Choice, LessonState};
 use super::stored_work::{
@@ -458,7 +459,8 @@ impl Homework {
         let mut work = SharedRun::of(Scenario::clone(&reading.dealt));
         work.ends.push(Moment::default());
 
-        let mut answered_before = Vec::new();
+        let replies = REPLIES.lines(storage);
+        let mut seen_cards = Vec::new();
         for card in lesson.graded_cards() {
             let key = key(&lesson.id, &card.id);
             let mut reply = String::new();
@@ -476,8 +478,8 @@ impl Homework {
                     reply::exercise(&lesson.id, card, first_name.as_deref().unwrap_or_default());
                 if fits_card(&stored, card, exercise) {
                     reply = stored;
-                    if self.was_answered_before(&key, exercise, storage) {
-                        answered_before.push(card.id.as_str());
+                    if answered_before::holds(&key, &self.student, &replies) {
+                        seen_cards.push(card.id.as_str());
                     }
                 }
             }
@@ -494,8 +496,8 @@ impl Homework {
             work.replies.push((card.id.clone(), reply));
         }
 
-        if !answered_before.is_empty() {
-            let note = (reply::ANSWERED_BEFORE.to_owned(), answered_before.join(" "));
+        if !seen_cards.is_empty() {
+            let note = (reply::ANSWERED_BEFORE.to_owned(), seen_cards.join(" "));
             work.replies.push(note);
         }
 
@@ -517,19 +519,6 @@ impl Homework {
             .into_iter()
             .filter_map(|list| list.run(key, &self.student, storage))
             .find(|run| is_in_cluster(run, cluster))
-    }
-
-    /// `true` if another student had answered the same question or exercise in this browser.
-    fn was_answered_before(
-        &self,
-        key: &str,
-        exercise: Option<ExerciseId>,
-        storage: &Storage,
-    ) -> bool {
-        REPLIES
-            .before(key, &self.student, storage)
-            .iter()
-            .any(|earlier| exercise.is_none_or(|id| reply::marks(id, earlier).is_some()))
     }
 
     pub(super) fn show_work(&mut self, reading: &LessonState, cx: &mut Context) {

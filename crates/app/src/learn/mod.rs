@@ -1,6 +1,7 @@
 //! *Learn*: the list of lessons, the recaps, and the open card with its run. A card asks the reader to predict
 //! something, sets a task, or shows a moment.
 
+mod answered_before;
 mod attack;
 mod challenge;
 mod cover;
@@ -17,6 +18,7 @@ mod progress_file;
 mod reading;
 mod recap;
 mod stored_work;
+mod work_transfer;
 
 use std::rc::Rc;
 
@@ -40,6 +42,7 @@ pub use progress_file::{FileRefusal, ProgressNews, WorkTally};
 pub use reading::{Choice, LessonState, NextAction};
 pub use recap::Tile;
 pub use stored_work::Student;
+pub use work_transfer::UncountedWork;
 
 use crate::context::Context;
 use crate::effect::SiteFile;
@@ -328,7 +331,7 @@ impl Learn {
             LearnMsg::ImportProgress(text) => {
                 let text = text.ok_or(FileRefusal::Unreadable);
                 match text.and_then(|text| progress_file::import(&text, cx.lang, &self.storage)) {
-                    Ok(added) => self.begin_anew(ProgressNews::Imported(added), cx),
+                    Ok(news) => self.begin_anew(news, cx),
                     Err(why) => self.news = Some(ProgressNews::Refused(why)),
                 }
             }

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::progress::ReaderProgress;
 use super::stored_work::{self, PresentStudent, WorkList};
+use super::work_transfer::{self, UncountedWork};
 use super::{library, practice};
 use crate::drafts;
 use crate::files::{PROGRESS_FORMAT, is_progress_file};
@@ -68,7 +69,8 @@ pub enum ProgressNews {
         /// The browser also has homework under another name.
         has_left_out: bool,
     },
-    Imported(WorkTally),
+    /// Has the work that was new.
+    Imported(WorkTally, UncountedWork),
     Refused(FileRefusal),
     Deleted,
 }
@@ -155,7 +157,9 @@ impl<'a> OwnWork<'a> {
             let merge = key.row.merge()?;
             let text = match merge {
                 Merge::Cards => self.progress().write(),
-                Merge::Work => WorkList(key.row).text_of(&self.student, self.storage),
+                Merge::Work => {
+                    work_transfer::export(WorkList(key.row), &self.student, self.storage)
+                }
                 Merge::Whole if key.row == Stored::LastCard => without_answers(&value.text)?,
                 Merge::Whole | Merge::Levels => value.text.clone(),
             };
@@ -201,8 +205,12 @@ fn without_answers(last_card: &str) -> Option<String> {
     Some(format!("{card}\n{}", write(&copy)))
 }
 
-/// Adds the work of a file, and returns what was new. A refused file changes nothing.
-pub(super) fn import(text: &str, lang: Lang, storage: &Storage) -> Result<WorkTally, FileRefusal> {
+/// Adds the work of a file. A refused file changes nothing.
+pub(super) fn import(
+    text: &str,
+    lang: Lang,
+    storage: &Storage,
+) -> Result<ProgressNews, FileRefusal> {
     let values = read(text)?;
     practice::set_all_apart(storage);
 
@@ -226,12 +234,13 @@ pub(super) fn import(text: &str, lang: Lang, storage: &Storage) -> Result<WorkTa
         }
     }
 
-    for lesson in stored_work::merge(&work, storage) {
+    let (changed, uncounted) = work_transfer::import(&work, storage);
+    for lesson in changed {
         opened.retain(|other| *other != lesson);
         added.add_lesson(&lesson, lang, storage);
     }
     added.places += opened.len();
-    Ok(added)
+    Ok(ProgressNews::Imported(added, uncounted))
 }
 
 fn is_replaced(key: &StorageKey, own: &DatedValue, theirs: &DatedValue) -> bool {

@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use flotilla_course::draft::ReadyWorksheet;
+use flotilla_course::reply::FirstAnswer;
 use flotilla_timeline::share::{SharedRun, decode, encode};
 
 use super::progress::key;
-use crate::storage::{ChangeTimes, DatedValue, Merge, Storage, Stored, part_of_work};
+use crate::storage::{Storage, Stored, part_of_work};
 
 /// Somebody who works on one homework.
 #[derive(Clone, PartialEq, Default, Debug)]
@@ -19,13 +20,14 @@ pub struct Student {
 
 /// A list under this storage key. Each line has the card's key, the work, the student's id and the name, with spaces
 /// between them. The work has tabs instead of its spaces.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct WorkList(pub(super) Stored);
 
 pub(super) const SOLUTIONS: WorkList = WorkList(Stored::Solutions);
 /// The runs as the students left them, solved or not.
 pub(super) const ATTEMPTS: WorkList = WorkList(Stored::Attempts);
 /// The replies to questions, exercises and experiments. The name that a student gave first has a key without a card.
+/// The list also has the notes of [`answered_before`](super::answered_before).
 pub(super) const REPLIES: WorkList = WorkList(Stored::Replies);
 /// The position of the step that each experiment shows. It is no part of the work that a student hands in.
 pub(super) const PINNED_STEPS: WorkList = WorkList(Stored::PinnedSteps);
@@ -34,14 +36,14 @@ pub(super) const TICKS: WorkList = WorkList(Stored::Ticks);
 const LISTS: [WorkList; 5] = [ATTEMPTS, SOLUTIONS, REPLIES, PINNED_STEPS, TICKS];
 
 #[derive(Clone)]
-struct StoredLine {
-    key: String,
-    work: String,
-    student: Student,
+pub(super) struct StoredLine {
+    pub(super) key: String,
+    pub(super) work: String,
+    pub(super) student: Student,
 }
 
 impl StoredLine {
-    fn parse(text: &str, storage: &Storage) -> Option<Self> {
+    pub(super) fn parse(text: &str, storage: &Storage) -> Option<Self> {
         let mut fields = text.splitn(4, ' ');
         let key = fields.next()?.to_owned();
         let work = fields.next()?.to_owned();
@@ -60,20 +62,38 @@ impl StoredLine {
         Some(Self { key, work, student })
     }
 
-    fn text(&self) -> String {
+    pub(super) fn text(&self) -> String {
         let Self { key, work, student } = self;
         format!("{key} {work} {} {}\n", student.id, student.name)
     }
 
-    fn lesson(&self) -> &str {
+    pub(super) fn lesson(&self) -> &str {
         self.key.split('/').next().unwrap_or_default()
+    }
+
+    /// The rest of the key after the lesson. It is empty for the name that the student gave first.
+    pub(super) fn card(&self) -> &str {
+        self.key.split_once('/').map_or("", |(_, card)| card)
+    }
+
+    /// The work with its spaces.
+    pub(super) fn content(&self) -> String {
+        self.work.replace('\t', " ")
+    }
+
+    /// The answer to a question or an exercise, if the line has one. No other work looks like it.
+    pub(super) fn first_answer(&self) -> Option<FirstAnswer> {
+        if self.card().is_empty() {
+            return None;
+        }
+        FirstAnswer::of_reply(&self.content())
     }
 
     fn is_of_lesson(&self, lesson: &str) -> bool {
         self.lesson() == lesson
     }
 
-    fn part(&self) -> String {
+    pub(super) fn part(&self) -> String {
         part_of_work(&self.key, &self.student.id.to_string())
     }
 }
@@ -89,17 +109,7 @@ impl WorkList {
     pub(super) fn get(self, key: &str, student: &Student, storage: &Storage) -> Option<String> {
         let mut lines = self.lines(storage).into_iter();
         let line = lines.rfind(|line| line.key == key && line.student.id == student.id)?;
-        Some(line.work.replace('\t', " "))
-    }
-
-    /// The work that others had stored for this card before the student stored theirs.
-    pub(super) fn before(self, key: &str, student: &Student, storage: &Storage) -> Vec<String> {
-        let lines = self
-            .lines(storage)
-            .into_iter()
-            .filter(|line| line.key == key);
-        let earlier = lines.take_while(|line| line.student.id != student.id);
-        earlier.map(|line| line.work.replace('\t', " ")).collect()
+        Some(line.content())
     }
 
     /// A damaged link counts as forgotten.
@@ -134,14 +144,7 @@ impl WorkList {
         true
     }
 
-    /// The lines of the present student.
-    pub(super) fn text_of(self, student: &PresentStudent, storage: &Storage) -> String {
-        let lines = self.lines(storage).into_iter();
-        let own = lines.filter(|line| student.owns(line));
-        own.map(|line| line.text()).collect()
-    }
-
-    fn lines(self, storage: &Storage) -> Vec<StoredLine> {
+    pub(super) fn lines(self, storage: &Storage) -> Vec<StoredLine> {
         let text = storage.recall(self.0).unwrap_or_default();
         text.lines()
             .filter_map(|line| StoredLine::parse(line, storage))
@@ -171,7 +174,7 @@ fn set_last_name(name: &str, lesson: &str, storage: &Storage) {
     }
 }
 
-fn write_name(student: &Student, lesson: &str, storage: &Storage) {
+pub(super) fn write_name(student: &Student, lesson: &str, storage: &Storage) {
     for list in LISTS {
         let mut lines = list.lines(storage);
         for line in &mut lines {
@@ -235,7 +238,7 @@ pub(super) fn lessons(storage: &Storage) -> BTreeSet<String> {
     lines.map(|line| line.lesson().to_owned()).collect()
 }
 
-fn is_practice(lesson: &str) -> bool {
+pub(super) fn is_practice(lesson: &str) -> bool {
     ReadyWorksheet::with_practice_id(lesson).is_some()
 }
 
@@ -292,7 +295,7 @@ impl PresentStudent {
         self.has_others_homework
     }
 
-    fn owns(&self, line: &StoredLine) -> bool {
+    pub(super) fn owns(&self, line: &StoredLine) -> bool {
         self.ids.get(line.lesson()) == Some(&line.student.id)
     }
 
@@ -323,80 +326,6 @@ pub(super) fn is_list(text: &str) -> bool {
         let id = line.split(' ').nth(2);
         id.is_some_and(|id| id.parse::<u64>().is_ok())
     })
-}
-
-/// Adds the lines of a progress file, unless the browser has newer ones. Their student is then the present one. Returns
-/// the ids of the lessons that have changed.
-pub(super) fn merge(lists: &[(WorkList, DatedValue)], storage: &Storage) -> BTreeSet<String> {
-    let mut students: BTreeMap<String, Student> = BTreeMap::new();
-    let mut changed = BTreeSet::new();
-    for (list, theirs) in lists {
-        let mut lines = list.lines(storage);
-        let own = storage.recall_dated(&list.0.into()).unwrap_or_default();
-        let mut times = ChangeTimes::new();
-
-        for mut line in theirs
-            .text
-            .lines()
-            .filter_map(|line| StoredLine::parse(line, storage))
-        {
-            let time = theirs.time_of(&line.part());
-            let lesson = line.lesson().to_owned();
-            line.student = students
-                .entry(lesson.clone())
-                .or_insert_with(|| known_as(&line, storage))
-                .clone();
-
-            let part = line.part();
-            let same = lines.iter().rposition(|other| other.part() == part);
-            match same {
-                None => lines.push(line),
-                Some(index) if lines[index].work != line.work && time > own.time_of(&part) => {
-                    lines[index] = line
-                }
-                Some(_) => continue,
-            }
-            times.insert(part, time);
-            changed.insert(lesson);
-        }
-
-        if !times.is_empty() {
-            let text = lines.iter().map(StoredLine::text).collect();
-            storage.keep_dated(list.0.into(), own.merged(text, Merge::Work, &times));
-        }
-    }
-
-    for (lesson, student) in &students {
-        write_name(student, lesson, storage);
-        set_last_student(lesson, student, storage);
-    }
-    changed
-}
-
-/// The student of an imported line, as this browser knows them. Somebody who has begun in both browsers has two ids.
-fn known_as(line: &StoredLine, storage: &Storage) -> Student {
-    let imported = &line.student;
-    let students = students_of(line.lesson(), storage);
-    let same = students.iter().find(|other| {
-        let has_same_name = !imported.name.is_empty() && other.name == imported.name;
-        // All students of older pages have the id 0.
-        has_same_name || other.id == imported.id && (other.id != 0 || other.name.is_empty())
-    });
-    // Practice needs no name, and belongs to the browser's user. Homework without a name may be a classmate's.
-    let practising = students.first().filter(|_| is_practice(line.lesson()));
-
-    match same.or(practising) {
-        Some(known) if known.name.is_empty() => Student {
-            id: known.id,
-            name: imported.name.clone(),
-        },
-        Some(known) => known.clone(),
-        None if imported.id == 0 && !students.is_empty() => Student {
-            id: 1,
-            name: imported.name.clone(),
-        },
-        None => imported.clone(),
-    }
 }
 
 pub(super) fn last_name(storage: &Storage) -> String {

@@ -23,7 +23,7 @@ pub(crate) enum Merge {
     Cards,
     /// A level for each kind of exercise. The newer value holds where both have practised.
     Levels,
-    /// A line for each card and student. The newer line holds.
+    /// A line for each card and student. The newer line holds, but the earlier answer to a question or an exercise.
     Work,
 }
 

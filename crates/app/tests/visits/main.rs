@@ -25,6 +25,7 @@ mod first_screen;
 mod follow_ups;
 mod forecasts;
 mod homework;
+mod imported_answers;
 mod keys;
 mod knowledge;
 mod last_action;

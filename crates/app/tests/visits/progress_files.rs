@@ -6,7 +6,8 @@ use flotilla_app::Msg;
 use flotilla_app::composer::HomeworkUse;
 use flotilla_app::exam::ExamMsg;
 use flotilla_app::learn::{
-    CardMsg, CardStatus, Choice, FileRefusal, LearnMsg, NotesMsg, ProgressNews, WorkTally,
+    CardMsg, CardStatus, Choice, FileRefusal, LearnMsg, NotesMsg, ProgressNews, UncountedWork,
+    WorkTally,
 };
 use flotilla_app::screen::Screen;
 use flotilla_course::draft::ReadyWorksheet;
@@ -30,6 +31,10 @@ pub fn import(tab: &mut Tab, file: &str) -> ProgressNews {
     tab.follow("learn");
     tab.send(Msg::Learn(LearnMsg::ImportProgress(Some(file.to_owned()))));
     tab.app.learn().news.clone().unwrap()
+}
+
+fn imported(added: WorkTally) -> ProgressNews {
+    ProgressNews::Imported(added, UncountedWork::default())
 }
 
 pub fn delete(tab: &mut Tab, with_homework: bool) {
@@ -97,7 +102,7 @@ fn export_takes_all_work_to_another_browser() {
         worksheets: vec!["Elections and replication".into()],
         homework: vec!["Two tasks".into()],
     };
-    assert_eq!(import(&mut other, &file), ProgressNews::Imported(added));
+    assert_eq!(import(&mut other, &file), imported(added));
     let tour = other.app.learn().continuation(&TOUR);
     assert_eq!(tour.unwrap().card, "majority-of-votes");
     assert_eq!(worksheet_answer(&mut other), "Because of the timers.");
@@ -105,7 +110,7 @@ fn export_takes_all_work_to_another_browser() {
     assert_eq!(other.app.learn().homework.last_name, "Ana");
     assert_eq!(hand_in(&mut other, "Ana"), 1);
 
-    let nothing = ProgressNews::Imported(WorkTally::default());
+    let nothing = imported(WorkTally::default());
     assert_eq!(import(&mut other, &file), nothing);
 }
 
@@ -157,7 +162,7 @@ fn earlier_miss_does_not_return_to_a_chapters_question() {
     import(&mut tab, "question/how-raft-works/two-of-four/1\n");
 
     let news = import(&mut tab, "question/how-raft-works/two-of-four/0 done\n");
-    assert_eq!(news, ProgressNews::Imported(WorkTally::default()));
+    assert_eq!(news, imported(WorkTally::default()));
     let learn = tab.app.learn();
     assert!(matches!(
         learn.progress.answered(&CHAPTERS[0])[..],
@@ -317,7 +322,7 @@ fn other_files_are_refused_with_their_reason() {
     let file = export(&mut tab);
 
     let mut other = Tab::new();
-    import(&mut other, "a/b\n");
+    import(&mut other, QUESTION);
     let stored = other.browser().storage.borrow().clone();
     for (text, why) in [
         (" \n", FileRefusal::Empty),

@@ -1,7 +1,7 @@
 //! The buttons that export, import and delete the reader's progress, and the dialog that asks before deleting.
 
 use flotilla_app::Msg;
-use flotilla_app::learn::{FileRefusal, Learn, LearnMsg, ProgressNews, WorkTally};
+use flotilla_app::learn::{FileRefusal, Learn, LearnMsg, ProgressNews, UncountedWork, WorkTally};
 use flotilla_text::i18n::{Lang, catalogue};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -29,7 +29,13 @@ catalogue! {
         exported: "The file has:";
         left_out: "It leaves out homework that somebody else has done here. If that is yours, open it first, and export again.";
         imported: "The import has added or updated:";
-        nothing_new: "The file has nothing that is newer than your work here.";
+        nothing_new: "The file adds nothing to your work here.";
+        second_answers(count: usize):
+            "The file and this browser had different answers to one item. The earlier answer counts, or this browser’s if the order is unknown."
+            | "The file and this browser had different answers to {count} items. The earlier answers count, or this browser’s if the order is unknown." for count;
+        other_exercises(name: &str, count: usize):
+            "You began the exercises under two names. Those made for “{name}” stay, so your work on one other exercise does not count."
+            | "You began the exercises under two names. Those made for “{name}” stay, so your work on {count} other exercises does not count." for count;
         deleted: "Your progress is deleted.";
         cards(count: usize): "one question, task or challenge" | "{count} questions, tasks and challenges" for count;
         places(count: usize): "your place in one lesson or chapter" | "your place in {count} lessons and chapters" for count;
@@ -78,12 +84,16 @@ fn tell(news: &ProgressNews, stored: &WorkTally, texts: ProgressTexts) -> Html {
         ProgressNews::Exported { has_left_out } => html! {
             <><p>{ texts.exported() }</p>{ work_list(stored, texts) }if *has_left_out { <p>{ texts.left_out() }</p> }</>
         },
-        ProgressNews::Imported(added) if added.is_empty() => {
-            html! { <p>{ texts.nothing_new() }</p> }
-        }
-        ProgressNews::Imported(added) => {
-            html! { <><p>{ texts.imported() }</p>{ work_list(added, texts) }</> }
-        }
+        ProgressNews::Imported(added, uncounted) => html! {
+            <>
+                if added.is_empty() {
+                    <p>{ texts.nothing_new() }</p>
+                } else {
+                    <p>{ texts.imported() }</p>{ work_list(added, texts) }
+                }
+                { uncounted_work(uncounted, texts) }
+            </>
+        },
         ProgressNews::Deleted => html! { <p>{ texts.deleted() }</p> },
         ProgressNews::Refused(why) => {
             let why = match why {
@@ -95,6 +105,15 @@ fn tell(news: &ProgressNews, stored: &WorkTally, texts: ProgressTexts) -> Html {
             };
             html! { <p class="problem">{ why }</p> }
         }
+    }
+}
+
+fn uncounted_work(work: &UncountedWork, texts: ProgressTexts) -> Html {
+    html! {
+        <>
+            if work.second_answers > 0 { <p>{ texts.second_answers(work.second_answers) }</p> }
+            for (name, count) in &work.other_exercises { <p>{ texts.other_exercises(name, *count) }</p> }
+        </>
     }
 }
 
