@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use flotilla_course::draft::ReadyWorksheet;
-use flotilla_course::students_copy;
+use flotilla_course::{CHAPTERS, ServerQuestion, replacement, students_copy};
 use flotilla_exam::Practice;
 use flotilla_simulator::scenario::{parse, write};
 use flotilla_text::i18n::Lang;
@@ -80,6 +80,8 @@ pub enum FileRefusal {
     Unreadable,
     Empty,
     NoProgress,
+    /// It has the form of an older page's file, as `01/02` has, but names nothing that this browser knows.
+    UnknownLessons,
     Damaged,
     /// A later version of Flotilla has saved it.
     Newer,
@@ -211,7 +213,7 @@ pub(super) fn import(
     lang: Lang,
     storage: &Storage,
 ) -> Result<ProgressNews, FileRefusal> {
-    let values = read(text)?;
+    let values = read(text, storage)?;
     practice::set_all_apart(storage);
 
     let mut added = WorkTally::default();
@@ -277,12 +279,18 @@ fn merge_levels(own: DatedValue, theirs: &DatedValue, added: &mut WorkTally, sto
     storage.keep_dated(Stored::Levels.into(), merged);
 }
 
-fn read(text: &str) -> Result<Vec<(StorageKey, Merge, DatedValue)>, FileRefusal> {
+fn read(
+    text: &str,
+    storage: &Storage,
+) -> Result<Vec<(StorageKey, Merge, DatedValue)>, FileRefusal> {
     let text = text.trim_start_matches('\u{feff}');
     if text.trim().is_empty() {
         return Err(FileRefusal::Empty);
     }
     if is_older_file(text) {
+        if !older_keys(text).any(|key| is_known(key, storage)) {
+            return Err(FileRefusal::UnknownLessons);
+        }
         let value = DatedValue {
             text: text.to_owned(),
             ..DatedValue::default()
@@ -315,9 +323,25 @@ fn read(text: &str) -> Result<Vec<(StorageKey, Merge, DatedValue)>, FileRefusal>
 /// Each line of such a file begins with the ids of a lesson and a card.
 fn is_older_file(text: &str) -> bool {
     let is_id = |sign: char| matches!(sign, 'a'..='z' | '0'..='9' | '-' | '/' | '=');
-    let mut keys = text
-        .lines()
-        .filter_map(|line| line.split_whitespace().next());
-    keys.all(|key| key.chars().all(is_id) && !key.starts_with('/'))
+    older_keys(text).all(|key| key.chars().all(is_id) && !key.starts_with('/'))
         && ReaderProgress::read(text).is_some()
+}
+
+fn older_keys(text: &str) -> impl Iterator<Item = &str> {
+    text.lines()
+        .filter_map(|line| line.split_whitespace().next())
+}
+
+/// `true` if the key belongs to the course, as it is or was, or to a lesson that this browser has stored.
+fn is_known(key: &str, storage: &Storage) -> bool {
+    let mut ids = key.split('/');
+    let lesson = ids.next().unwrap_or_default();
+    let card = ids.next().unwrap_or_default();
+
+    library::find(lesson).is_some()
+        || replacement(lesson).or(replacement(key)).is_some()
+        || ServerQuestion::with_key(key).is_some()
+        || CHAPTERS.iter().any(|chapter| chapter.name == card)
+        || ReadyWorksheet::with_id(lesson).is_some()
+        || library::stored_lesson(lesson, storage).is_some()
 }

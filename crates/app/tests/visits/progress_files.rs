@@ -350,6 +350,20 @@ fn other_files_are_refused_with_their_reason() {
 }
 
 #[test]
+fn text_without_a_known_lesson_is_no_progress() {
+    let mut tab = Tab::new();
+    for text in ["01/02", "and/or\n", "two-tasks/one\n"] {
+        let news = import(&mut tab, text);
+        assert_eq!(news, ProgressNews::Refused(FileRefusal::UnknownLessons));
+        assert!(tab.app.learn().progress.is_empty());
+    }
+
+    tab.drop_file("tasks.toml", TWO_TASKS);
+    import(&mut tab, "two-tasks/one\nother-tasks/one\n");
+    assert_eq!(tab.app.learn().stored.cards, 2);
+}
+
+#[test]
 fn progress_file_can_be_dropped_anywhere() {
     let mut tab = Tab::new();
     tab.drop_file(

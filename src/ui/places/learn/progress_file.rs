@@ -45,6 +45,7 @@ catalogue! {
         unreadable: "The browser could not read this file.";
         empty: "This file is empty. Choose one that “Export progress” saved.";
         not_read: "This is not a progress file. Choose one that “Export progress” saved.";
+        unknown_lessons: "This file names no lesson that this browser knows. Choose one that “Export progress” saved, or open its lessons first.";
         damaged: "This progress file is damaged or incomplete. Export it again.";
         newer: "A newer version of Flotilla has saved this file. Reload the page, or open the site that saved it.";
         really: "Delete your progress?";
@@ -100,6 +101,7 @@ fn tell(news: &ProgressNews, stored: &WorkTally, texts: ProgressTexts) -> Html {
                 FileRefusal::Unreadable => texts.unreadable(),
                 FileRefusal::Empty => texts.empty(),
                 FileRefusal::NoProgress => texts.not_read(),
+                FileRefusal::UnknownLessons => texts.unknown_lessons(),
                 FileRefusal::Damaged => texts.damaged(),
                 FileRefusal::Newer => texts.newer(),
             };
