@@ -1,5 +1,7 @@
 //! Copies links, and saves and exports the shown run.
 
+use std::rc::Rc;
+
 use flotilla_course::students_copy;
 use flotilla_explain::export::Format;
 use flotilla_simulator::scenario::Scenario;
@@ -7,8 +9,11 @@ use flotilla_timeline::share::{Lecture, ShareError, SharedRun, encode};
 
 use super::{App, Msg};
 use crate::composer::HomeworkUse;
+use crate::details::EDITOR;
+use crate::editor::Draft;
 use crate::effect::{EventsFormat, FocusTarget, LinkPurpose, PageEffect};
 use crate::file_name;
+use crate::files::RunFile;
 use crate::job::JobKind;
 use crate::learn::{HandIn, LearnMsg};
 use crate::memory::{is_prepared, screen_for};
@@ -102,7 +107,17 @@ impl App {
 
     /// `true` if the shown run is saved as a lecture of one run, because a scenario would lose its presentation.
     pub fn saves_presentation(&self) -> bool {
-        is_prepared(&self.session().shared())
+        self.open_draft().is_none() && is_prepared(&self.session().shared())
+    }
+
+    /// The text in the open editor, unless it is the run's own.
+    fn open_draft(&self) -> Option<Rc<Draft>> {
+        let session = self.session();
+        let tab = self.details().shown_tab(session.selected());
+        if !self.offer().tools.has_own_run() || tab != Some(EDITOR) {
+            return None;
+        }
+        self.editor.shown(session.run_id())
     }
 
     pub(super) fn save(&mut self) {
@@ -111,7 +126,9 @@ impl App {
         }
 
         let session = self.session().clone();
-        if session.place_in_lecture().is_some() {
+        if let Some(draft) = self.open_draft() {
+            self.save_draft(&draft.text);
+        } else if session.place_in_lecture().is_some() {
             self.save_lecture(&session.lecture());
         } else if self.saves_presentation() {
             let runs = vec![SharedRun {
@@ -125,6 +142,16 @@ impl App {
         } else {
             self.save_scenario();
         }
+    }
+
+    /// Saves the text as it is, even with errors.
+    fn save_draft(&mut self, text: &str) {
+        let name = match RunFile::parse(text) {
+            Ok(RunFile::Scenario(scenario)) => file_name::of(&scenario, "toml"),
+            Ok(RunFile::Lecture(lecture)) => file_name::of_lecture(&lecture),
+            Ok(RunFile::Figure(_)) | Err(_) => file_name::of_title(""),
+        };
+        self.cx.download(name, text);
     }
 
     fn save_scenario(&mut self) {

@@ -334,6 +334,25 @@ fn saved_file_lasts_as_long_as_the_run_has_played() {
 }
 
 #[test]
+fn saved_file_has_the_text_of_the_open_editor() {
+    let mut tab = Tab::new();
+    tab.make_run(7);
+    tab.send(Msg::Edit);
+    for (text, name) in [
+        ("# Mine\ntitle = 'Edited'\nseed = 3", "edited-seed3.toml"),
+        ("title = ", "flotilla.toml"),
+    ] {
+        tab.send(Msg::Editor(EditorMsg::Type(text.into())));
+        tab.send(Msg::Save);
+        assert_eq!(tab.downloads.pop(), Some((name.into(), text.into())));
+    }
+
+    tab.send(Msg::ShowDetails(false));
+    tab.send(Msg::Save);
+    assert_eq!(parse(last_download(&tab)).unwrap().seed, 7);
+}
+
+#[test]
 fn address_and_notice_end_with_the_next_action() {
     let mut tab = Tab::new();
     tab.make_run(7);
