@@ -21,6 +21,7 @@ use crate::ui::workbench::{Workbench, headline};
 pub(crate) fn screen(bench: &Rc<Workbench>) -> Html {
     let app = &bench.app;
     let main = match bench.screen {
+        Screen::Card if app.state().learn().leads_out_of_frame() => learn::way_out(app),
         Screen::Card if bench.is_experiment => return learn::experiment(bench),
         Screen::Card if app.state().learn().shows_report() => return learn::report(app),
         Screen::Submission if app.state().grading().watched.has_notes() => {

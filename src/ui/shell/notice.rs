@@ -1,9 +1,10 @@
-//! The notices that an act has failed, or that a language did not load.
+//! The notices that an act has failed, that a language did not load, or that a frame stores no homework.
 
 use flotilla_app::Msg;
 use yew::prelude::*;
 
 use crate::ui::browser::language::LanguageChoice;
+use crate::ui::places::learn::frame_warning;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::workbench::context::RunContext;
@@ -21,6 +22,7 @@ pub(super) fn notice(context: &RunContext, language: &LanguageChoice) -> Html {
     // The live region always exists, so that screen readers announce new content.
     html! {
         <div role="alert">
+            { frame_warning(&context.app, context.lang) }
             if let Some(failure) = failure {
                 <div class="notice row-wraps apart">
                     <p><strong>{ texts.failed() }</strong>{ " " }{ failure }</p>

@@ -1,8 +1,7 @@
 // The six places: their links, the browser's history, and their runs.
 
-import assert from "node:assert/strict";
 import { walk } from "../support/harness.mjs";
-import {  card, goTo, isMoment, link, loaded, moment, reads, requests, stand, words, write } from "../support/user.mjs";
+import { card, goTo, isMoment, moment, reads, requests, stand, words, write } from "../support/user.mjs";
 
 for (const [device, options] of Object.entries({
   laptop: { viewport: { width: 1366, height: 650 } },
@@ -37,19 +36,3 @@ for (const [device, options] of Object.entries({
     await reads(requests(page), /x=1\s+waits/);
   }, options);
 }
-
-walk("an embedded page adds nothing to the history", async (page) => {
-  await page.evaluate(() => {
-    const frame = Object.assign(document.createElement("iframe"), { src: location.href });
-    frame.style = "position: fixed; inset: 0; width: 100%; height: 100%";
-    document.body.replaceChildren(frame);
-  });
-  const frame = page.frameLocator("iframe");
-  await loaded(frame);
-  const entries = () => page.evaluate(() => window.history.length);
-  const before = await entries();
-  await goTo(frame, words.teach);
-  await link(frame, "Start grading").click();
-  await frame.getByRole("heading", { name: "Grade homework" }).waitFor();
-  assert.equal(await entries(), before);
-});

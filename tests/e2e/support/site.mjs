@@ -75,6 +75,16 @@ export async function serveSite({ encoding = undefined, host = "127.0.0.1", vary
   return { url, files: bodies, requests, hang, close };
 }
 
+/** Serves a page of another origin, which shows this address in a frame with these attributes. With another `host` than
+ * the address has, it is also another site. */
+export async function serveFrame(url, { attributes = 'width="960" height="540"', host = "127.0.0.1" } = {}) {
+  const page = `<!DOCTYPE html><title>Another page</title><iframe src="${url}" ${attributes} style="border: 0"></iframe>`;
+  const server = createServer((_, response) => response.writeHead(200, { "content-type": "text/html" }).end(page));
+  await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
+  server.unref();
+  return { address: `http://${host}:${server.address().port}/`, close: () => server.close() };
+}
+
 /** For benchmarks: the viewport that the variable WINDOW names, such as `1366x650`, or else the usual one. */
 export function windowOr(usual) {
   const [width, height] = process.env.WINDOW?.split("x").map(Number) ?? [];

@@ -9,7 +9,7 @@ use crate::be_the_server::QuestionRound;
 use crate::details::{DetailsState, PRESENTATION};
 use crate::effect::PageEffect;
 use crate::exam::set_scene;
-use crate::learn::{CardMsg, LearnMsg};
+use crate::learn::{CardMsg, Frame, LearnMsg};
 use crate::note::{Arrival, Note};
 use crate::race;
 use crate::route::{Layer, Route};
@@ -141,7 +141,16 @@ impl App {
 
     /// `is_new_entry`: the browser has made an entry that the app has not yet marked as visited.
     pub(super) fn show_address(&mut self, is_new_page: bool, is_new_entry: bool) {
-        let address = format!("{}{}", self.layer().map_or("", Layer::prefix), self.route());
+        let address = match (self.screen(), self.learn.framed_homework()) {
+            // A frame does not store the lesson, so after a reload the card's address would open nothing.
+            (
+                Screen::Card,
+                Some(Frame {
+                    link: Some(link), ..
+                }),
+            ) => link.clone(),
+            _ => format!("{}{}", self.layer().map_or("", Layer::prefix), self.route()),
+        };
         if address != self.address || is_new_entry {
             let is_new_page = is_new_page && !self.cx.host.is_embedded();
             self.address.clone_from(&address);

@@ -2,9 +2,7 @@
 
 use std::rc::Rc;
 
-use flotilla_course::students_copy;
 use flotilla_explain::export::Format;
-use flotilla_simulator::scenario::Scenario;
 use flotilla_timeline::share::{Lecture, ShareError, SharedRun, encode};
 
 use super::{App, Msg};
@@ -15,6 +13,7 @@ use crate::effect::{EventsFormat, FocusTarget, LinkPurpose, PageEffect};
 use crate::file_name;
 use crate::files::RunFile;
 use crate::job::JobKind;
+use crate::learn::library::link_to_lesson;
 use crate::learn::{HandIn, LearnMsg};
 use crate::memory::{is_prepared, screen_for};
 use crate::note::Note;
@@ -231,10 +230,4 @@ impl App {
             format,
         });
     }
-}
-
-/// A lesson that is open has a students' copy.
-fn link_to_lesson(written: &Scenario) -> Result<String, ShareError> {
-    let copy = students_copy(written).map_err(|_| ShareError::Damaged)?;
-    encode(&SharedRun::of(copy))
 }

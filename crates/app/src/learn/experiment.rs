@@ -39,7 +39,7 @@ impl Learn {
     }
 
     pub(crate) fn shows_run(&self) -> bool {
-        !self.shows_exercise() && !self.shows_report()
+        !self.shows_exercise() && !self.shows_report() && !self.leads_out_of_frame()
     }
 
     /// Simulates the run up to a moment that the student has kept.

@@ -11,6 +11,7 @@ use flotilla_course::{
 use flotilla_simulator::scenario::lesson::Lesson;
 use flotilla_simulator::scenario::{Scenario, Step, parse, write};
 use flotilla_text::i18n::Lang;
+use flotilla_timeline::share::{ShareError, SharedRun, encode};
 
 use super::cover::Cover;
 use super::reading::LessonState;
@@ -242,6 +243,12 @@ fn is_dealt_from(run: &Scenario, written: &Scenario) -> bool {
     } else {
         is_same(&dealt, run)
     }
+}
+
+/// The link of the students' copy. A lesson that is open has such a copy.
+pub(crate) fn link_to_lesson(written: &Scenario) -> Result<String, ShareError> {
+    let copy = students_copy(written).map_err(|_| ShareError::Damaged)?;
+    encode(&SharedRun::of(copy))
 }
 
 /// Stores the open card and its seed. A custom lesson is stored whole, so that its address opens it again.

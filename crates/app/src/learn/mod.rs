@@ -7,6 +7,7 @@ mod challenge;
 mod cover;
 mod detour;
 mod experiment;
+mod frame;
 mod homework;
 pub mod library;
 mod navigation;
@@ -30,6 +31,7 @@ use flotilla_course::{AnswerRun, LessonSeries, SearchIndex, ServerQuestion, TOUR
 use flotilla_raft::NodeSet;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, PicturePart, Show};
 use flotilla_text::i18n::Lang;
+pub use frame::Frame;
 pub use homework::{HandIn, Homework, WorkSummary};
 use library::Library;
 pub use navigation::NextStop;
@@ -48,6 +50,7 @@ use crate::context::Context;
 use crate::effect::SiteFile;
 use crate::exam::ExamMsg;
 use crate::host::PageHost;
+use crate::note::Note;
 use crate::route::{CardRoute, Route};
 use crate::screen::{Screen, Sheet};
 use crate::session::Session;
@@ -69,6 +72,8 @@ pub enum LearnMsg {
     GoTo(usize),
     /// Names the student at the browser: an earlier one, or somebody else.
     Identify(Option<Student>),
+    /// The student does the homework in the frame, although nothing is stored there.
+    StayInFrame,
     Card(CardMsg),
     /// Has the words as far as they are typed.
     Search(String),
@@ -136,6 +141,8 @@ pub struct Learn {
     /// The run has reached the goal of the open task, and that is on record.
     is_solved: bool,
     pub homework: Homework,
+    /// `None` unless the page is embedded.
+    pub frame: Option<Frame>,
     /// `None` while the recap loads.
     pub recap: Option<Result<Vec<Tile>, String>>,
     pub search: String,
@@ -172,6 +179,7 @@ impl Learn {
             due_question: None,
             is_solved: false,
             homework: Homework::default(),
+            frame: cx.host.is_embedded().then(Frame::default),
             recap: None,
             search: String::new(),
             is_unknown_challenge: false,
@@ -192,9 +200,11 @@ impl Learn {
         }
     }
 
-    /// The open card, unless a message or the question for the student stands in its place.
+    /// The open card, unless a message or a question for the student stands in its place.
     pub fn shown_card(&self) -> Option<&LessonState> {
-        let is_covered = self.pending.is_some() || !self.homework.earlier_students.is_empty();
+        let is_covered = self.pending.is_some()
+            || self.leads_out_of_frame()
+            || !self.homework.earlier_students.is_empty();
         if is_covered {
             None
         } else {
@@ -313,6 +323,13 @@ impl Learn {
                     let place = self.homework.identify(&card, student, cx);
                     self.answered.clear();
                     self.go(&card, place, cx);
+                }
+            }
+            LearnMsg::StayInFrame => {
+                // The field with the link would cover the card.
+                cx.note.take_if(|note| matches!(note, Note::Copied { .. }));
+                if let Some(frame) = &mut self.frame {
+                    frame.is_accepted = true;
                 }
             }
             LearnMsg::Card(msg) => {

@@ -272,6 +272,9 @@ impl Learn {
         self.answered
             .retain(|other| std::sync::Arc::ptr_eq(&other.written, &card.written));
         self.pending = None;
+        if let Some(frame) = &mut self.frame {
+            frame.follow(&card);
+        }
 
         if card.lesson.has_homework() {
             card.rotation = self.homework.rotation();

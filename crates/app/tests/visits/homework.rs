@@ -181,6 +181,45 @@ fn link_of_a_card_holds_the_assignment_without_the_attempt() {
 }
 
 #[test]
+fn homework_in_a_frame_first_leads_out_of_it() {
+    let mut lecturer = Tab::new();
+    lecturer.drop_file("tasks.toml", TWO_TASKS);
+    lecturer.send(Msg::CopyLink);
+    let browser = Browser {
+        is_embedded: true,
+        ..Browser::default()
+    };
+
+    let mut tab = Tab::open(&Rc::new(browser), &lecturer.clipboard);
+    assert!(tab.app.learn().shown_card().is_none());
+    assert!(tab.app.shown_session().is_none());
+
+    // Both ways out lead to the whole homework in a browser that has never seen it.
+    tab.send(Msg::CopyLink);
+    let frame = tab.app.learn().frame.as_ref().unwrap();
+    for link in [frame.link.as_ref().unwrap(), &tab.clipboard] {
+        let outside = Tab::open(&Rc::default(), link);
+        assert_eq!(outside.address(), "my-lesson/two-tasks/one");
+        assert!(outside.app.learn().shown_card().is_some());
+    }
+
+    tab.send(Msg::Learn(LearnMsg::StayInFrame));
+    press(&mut tab, CardMsg::GoOn);
+    assert_eq!(tab.app.learn().shown_card().unwrap().place, 1);
+    tab.reload();
+    assert!(tab.app.learn().leads_out_of_frame());
+
+    // A lesson has no work to lose. A worksheet has, and its own address opens it anywhere.
+    tab.follow("lesson/first-election");
+    assert!(tab.app.learn().shown_card().is_some());
+    tab.follow("lesson/worksheet-elections-3");
+    assert!(tab.app.learn().leads_out_of_frame());
+    let link = tab.app.learn().frame.as_ref().unwrap().link.as_ref();
+    let outside = Tab::open(&Rc::default(), link.unwrap());
+    assert!(outside.app.learn().shown_card().unwrap().is_practice());
+}
+
+#[test]
 fn handed_in_link_has_all_tasks_also_when_embedded() {
     let mut tab = Tab::open(
         &Rc::new(Browser {
@@ -190,6 +229,7 @@ fn handed_in_link_has_all_tasks_also_when_embedded() {
         "",
     );
     tab.drop_file("tasks.toml", TWO_TASKS);
+    tab.send(Msg::Learn(LearnMsg::StayInFrame));
     // The run goes on after the solution, but it stays one task.
     pause(&mut tab, &[3, 4]);
     assert_eq!(hand_in(&mut tab, "Ana"), 1);

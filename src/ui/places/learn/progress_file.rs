@@ -8,6 +8,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use super::frame::FrameTexts;
 use super::press;
 use crate::ui::browser::{AppHandle, safari};
 use crate::ui::widgets::button::button;
@@ -69,8 +70,12 @@ pub(super) fn progress_buttons(app: &AppHandle, learn: &Learn, lang: Lang) -> Ht
 
     html! {
         <footer class="buttons">
-            <p>{ texts.progress() }</p>
-            if safari::is_webkit() { <p>{ texts.safari_deletes() }</p> }
+            if learn.frame.is_some() {
+                <p>{ FrameTexts::new(lang).not_stored() }</p>
+            } else {
+                <p>{ texts.progress() }</p>
+                if safari::is_webkit() { <p>{ texts.safari_deletes() }</p> }
+            }
             if has_work { { button("quiet", texts.save(), press(app, || LearnMsg::ExportProgress)) } }
             { button("quiet", texts.read(), pick) }
             if has_work { { button("quiet", texts.forget(), press(app, || LearnMsg::AskToDelete)) } }

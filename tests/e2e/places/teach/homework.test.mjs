@@ -6,11 +6,11 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { eventually } from "../../support/eventually.mjs";
-import { walk } from "../../support/harness.mjs";
-import { ROOT } from "../../support/site.mjs";
+import { otherVisitor, walk } from "../../support/harness.mjs";
+import { ROOT, serveFrame } from "../../support/site.mjs";
 import {
-  becomes, button, card, choose, download, dropFiles, fromMenu, goTo, handIn, link, node, reads, region, said,
-  stateOf, tab, words,
+  becomes, button, card, choose, download, dropFiles, fromMenu, goTo, handIn, hasFocus, link, node, reads, region,
+  said, stateOf, tab, words,
 } from "../../support/user.mjs";
 
 const FLOTILLA = process.env.FLOTILLA ?? path.join(ROOT, "target/debug/flotilla");
@@ -167,6 +167,84 @@ walk("a task resumes where it was left", async (page) => {
   await card(page).getByText("S5 is paused.").waitFor();
   await becomes(page, "S5", "paused");
 });
+
+walk("homework leads out of a frame, or warns that its work is not stored", async (page) => {
+  await dropFiles(page, ["tasks.toml", TWO_TASKS]);
+  await card(page).getByText("Pause S3.").waitFor();
+  await fromMenu(page, words.copyLink);
+  await page.getByText("Link copied.").waitFor();
+  const assigned = await page.evaluate(() => navigator.clipboard.readText());
+
+  const size = 'width="1100" height="620"';
+  const sandbox = 'sandbox="allow-scripts allow-same-origin allow-forms"';
+  const plain = await serveFrame(assigned, { attributes: size, host: "localhost" });
+  const strict = await serveFrame(assigned, { attributes: `${size} ${sandbox}`, host: "localhost" });
+  const context = await otherVisitor(page, { locale: "en-US", serviceWorkers: "block" });
+  const failures = [];
+  context.on("weberror", (error) => failures.push(error.error().message));
+  try {
+    const course = await context.newPage();
+    const frame = course.frameLocator("iframe");
+    const newTab = link(frame, "Open in a new tab");
+    const warning = frame.getByRole("alert").getByText("Your work is not stored here.");
+    const solveFirst = async (place) => {
+      await choose(place, "S3", words.pauseNode);
+      await button(place, words.play).click();
+      await reads(card(place), /Solved!/);
+    };
+
+    // The new tab has the whole homework, and keeps the work.
+    await course.goto(plain.address);
+    const [own] = await Promise.all([context.waitForEvent("page"), newTab.press("Enter")]);
+    await frame.getByRole("status").getByText("A new tab has opened.").waitFor();
+    await solveFirst(own);
+    await own.reload();
+    await reads(card(own), /Solved!/);
+    assert.equal(await own.evaluate(() => window.opener), null);
+    await own.close();
+
+    // This frame allows neither tabs nor the clipboard.
+    await course.goto(strict.address);
+    await newTab.click();
+    await frame.getByRole("status").getByText("The browser did not open a new tab.").waitFor();
+    await button(frame, words.copyLink).click();
+    const field = frame.getByRole("textbox", { name: "Link", exact: true });
+    await hasFocus(field);
+    assert.equal(await field.inputValue(), assigned);
+
+    const entries = () => course.evaluate(() => window.history.length);
+    const before = await entries();
+    await button(frame, "Continue here").press("Enter");
+    await hasFocus(frame.locator("#card-words"));
+    await solveFirst(frame);
+    await button(frame, words.nextCard).click();
+    await card(frame).getByText("Pause S1 and S2.").waitFor();
+    await course.keyboard.press("Escape");
+    await warning.waitFor();
+    await button(frame, words.showWork).click();
+    await frame.getByRole("textbox", { name: words.yourName }).fill("Ana");
+    await button(frame, words.handIn).click();
+    await page.goto(await frame.getByRole("dialog").getByRole("textbox", { name: "Link", exact: true }).inputValue());
+    await page.getByText("Ana met 1 of 2 tasks.").waitFor();
+    await button(frame, "Close").click();
+
+    // The warning stays on other screens, and none of them is in the history.
+    const atCard = course.frames()[1].url();
+    await goTo(frame, words.teach);
+    await link(frame, "Start grading").click();
+    await frame.getByRole("heading", { name: "Grade homework" }).waitFor();
+    await warning.waitFor();
+    assert.equal(await entries(), before);
+
+    // A browser that reloads the frame at the address of a card finds the homework there.
+    assert.equal(atCard, assigned);
+    assert.deepEqual(failures, []);
+  } finally {
+    plain.close();
+    strict.close();
+    await context.close();
+  }
+}, { permissions: ["clipboard-read", "clipboard-write"] });
 
 walk("a lecturer puts homework together, and grades three students", async (page) => {
   const item = (number) => page.getByRole("list", { name: "Items of the homework" }).getByRole("listitem").nth(number - 1);

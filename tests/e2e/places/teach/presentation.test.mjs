@@ -1,10 +1,10 @@
 // A lecturer prepares a presentation, and an audience sees it: on a projector, and in a frame of somebody else's slides.
 
 import assert from "node:assert/strict";
-import { createServer } from "node:http";
 import { eventually } from "../../support/eventually.mjs";
 import { otherVisitor, walk } from "../../support/harness.mjs";
 import { isInSight, misfits } from "../../support/layout.mjs";
+import { serveFrame } from "../../support/site.mjs";
 import { becomes, button, fromMenu, hasFocus, node, openCard, reads, region, seek, stand, state, step, tab, words } from "../../support/user.mjs";
 
 const RUN = `title = "How a leader is replaced"
@@ -49,14 +49,6 @@ async function fits(page, leastText) {
   const sizes = await logs.locator(":is(th, .entry-mark)")
     .evaluateAll((all) => all.map((one) => parseFloat(getComputedStyle(one).fontSize)));
   assert(Math.min(...sizes) >= leastText, `the smallest text of the logs has ${Math.min(...sizes)} px`);
-}
-
-/** A page of another origin, which shows this address in a frame. */
-async function slides(url) {
-  const frame = `<!DOCTYPE html><title>Slides</title><iframe src="${url}" width="960" height="540" style="border: 0"></iframe>`;
-  const server = createServer((_, response) => response.writeHead(200, { "content-type": "text/html" }).end(frame));
-  await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
-  return { address: `http://127.0.0.1:${server.address().port}/`, close: () => server.close() };
 }
 
 walk("a lecturer presents stops on a projector and in slides", async (page) => {
@@ -131,7 +123,7 @@ walk("a lecturer presents stops on a projector and in slides", async (page) => {
   await button(audience, words.play).click();
   await eventually(async () => assert.notEqual(await caption(audience).textContent(), STOPS[2][1]));
 
-  const { address, close } = await slides(link);
+  const { address, close } = await serveFrame(link);
   try {
     await audience.goto(address);
     const frame = audience.frames().at(-1);
