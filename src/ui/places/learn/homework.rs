@@ -90,7 +90,7 @@ pub(super) fn safari_warning(reading: &LessonState, texts: LessonTexts) -> Optio
         .cards
         .iter()
         .position(|card| card.is_handed_in());
-    (first == Some(reading.place) && !reading.is_practice() && safari::is_webkit())
+    (first == Some(reading.place) && !reading.is_practice() && safari::expires_storage())
         .then(|| texts.safari_deletes_work())
 }
 

@@ -74,7 +74,7 @@ pub(super) fn progress_buttons(app: &AppHandle, learn: &Learn, lang: Lang) -> Ht
                 <p>{ FrameTexts::new(lang).not_stored() }</p>
             } else {
                 <p>{ texts.progress() }</p>
-                if safari::is_webkit() { <p>{ texts.safari_deletes() }</p> }
+                if safari::expires_storage() { <p>{ texts.safari_deletes() }</p> }
             }
             if has_work { { button("quiet", texts.save(), press(app, || LearnMsg::ExportProgress)) } }
             { button("quiet", texts.read(), pick) }

@@ -125,7 +125,7 @@ impl ComposerView<'_> {
                     if ReadyWorksheet::is_public(&composer.draft.id) { <p><span class="warning">{ "⚠ " }{ texts.is_public() }</span></p> }
                     <p><strong>{ texts.warning() }</strong></p>
                     <p class="hint">{ texts.keep_file() }</p>
-                    if safari::is_webkit() { <p class="hint">{ texts.safari_deletes() }</p> }
+                    if safari::expires_storage() { <p class="hint">{ texts.safari_deletes() }</p> }
                 </footer>
             </main>
         }

@@ -64,7 +64,7 @@ fn keeping(marking: &Marking, texts: GradingTexts) -> Html {
     html! {
         if !marking.is_kept {
             <p class="trouble">{ texts.marks_are_not_kept() }</p>
-        } else if safari::is_webkit() {
+        } else if safari::expires_storage() {
             <p class="hint">{ texts.marks_are_kept() }{ " " }{ texts.safari_deletes() }</p>
         } else if marking.notes().next().is_none() {
             <p class="hint">{ texts.marks_are_kept() }</p>
