@@ -32,11 +32,20 @@ pub fn project_file(path: &str) -> String {
 pub enum StorageState {
     #[default]
     Works,
+    /// The keys and values that all tabs share may have so many bytes.
+    Quota(usize),
+    /// Nothing may grow, not even in the storage of a tab.
     Full,
     Missing,
 }
 
 pub type Entries = RefCell<BTreeMap<String, String>>;
+
+fn bytes_of(entries: &Entries) -> usize {
+    let entries = entries.borrow();
+    let sizes = entries.iter().map(|(key, value)| key.len() + value.len());
+    sizes.sum()
+}
 
 /// All that the tabs of one browser share.
 #[derive(Clone, Default)]
@@ -48,6 +57,14 @@ pub struct Browser {
     pub utc_offset_minutes: i64,
     pub is_embedded: bool,
     pub lacks_frozen_worksheets: Cell<bool>,
+}
+
+impl Browser {
+    /// Sets the quota so that this many more bytes fit.
+    pub fn leave_room(&self, bytes: usize) {
+        let quota = bytes_of(&self.storage) + bytes;
+        self.state.set(StorageState::Quota(quota));
+    }
 }
 
 struct TabHost {
@@ -101,13 +118,23 @@ impl PageHost for TabHost {
 
     fn write(&self, area: StorageArea, key: &str, value: &str) -> bool {
         assert!(!self.is_embedded(), "an embedded page writes {key}");
-        let works = self.browser.state.get() == StorageState::Works;
-        if works {
-            self.entries(area)
+        let quota = match (self.browser.state.get(), area) {
+            (StorageState::Missing, _) => return false,
+            (StorageState::Full, _) => 0,
+            (StorageState::Quota(bytes), StorageArea::Browser) => bytes,
+            (StorageState::Quota(_), StorageArea::Tab) | (StorageState::Works, _) => usize::MAX,
+        };
+
+        let entries = self.entries(area);
+        let old_bytes = self.read(area, key).map_or(0, |old| key.len() + old.len());
+        let growth = (key.len() + value.len()).saturating_sub(old_bytes);
+        let fits = growth == 0 || bytes_of(entries) + growth <= quota;
+        if fits {
+            entries
                 .borrow_mut()
                 .insert(key.to_owned(), value.to_owned());
         }
-        works
+        fits
     }
 
     fn remove(&self, area: StorageArea, key: &str) {

@@ -25,6 +25,8 @@ goal = { roles = { S2 = "paused" } }
 /// The points of two tasks, the value of an answer, and the points and the comment of two students.
 const FIELDS: usize = 7;
 const PROPOSAL: &str = "1";
+/// Every typed text begins with it.
+const FIRST_LETTER: &str = "s";
 
 static LIST: LazyLock<String> = LazyLock::new(|| moodle_list(&[("Ana", "Luck."), ("Bo", "Luck.")]));
 
@@ -95,6 +97,9 @@ struct MarkingVisit {
     random: Random,
     /// The texts that the lecturer has seen and replaced.
     given_up: BTreeSet<String>,
+    /// The texts of the other tab, if it says that the browser has refused them. A full storage takes a shorter text, and
+    /// then refuses the *Undo*.
+    refused_elsewhere: Vec<String>,
 }
 
 impl MarkingVisit {
@@ -104,7 +109,10 @@ impl MarkingVisit {
         action(tab);
         let after = fields(tab);
         let is_lost = |&field: &usize| {
-            before[field] != after[field] && !self.given_up.contains(&before[field])
+            let text = &before[field];
+            *text != after[field]
+                && !self.given_up.contains(text)
+                && !self.refused_elsewhere.contains(text)
         };
         let lost = Vec::from_iter((0..FIELDS).filter(is_lost));
         if lost.is_empty() {
@@ -154,7 +162,7 @@ impl MarkingVisit {
                 give_points(tab);
             }),
             5 if expected[4] != expected[6] => self.attempt(tab, text, |tab| {
-                type_into(tab, MarkField::Comment, &[0, 1], &text[..1]);
+                type_into(tab, MarkField::Comment, &[0, 1], FIRST_LETTER);
                 type_into(tab, MarkField::Comment, &[0, 1], text);
             }),
             _ => {
@@ -175,10 +183,19 @@ fn no_text_is_lost_without_a_note_and_a_way_back() {
         let mut tabs = [lecturer(&browser), lecturer(&browser)];
         let mut visit = MarkingVisit {
             random: Random(seed),
-            given_up: BTreeSet::from([String::new(), PROPOSAL.to_owned()]),
+            given_up: BTreeSet::from(["", PROPOSAL, FIRST_LETTER].map(str::to_owned)),
+            refused_elsewhere: Vec::new(),
         };
         for step in 0..150 {
-            let tab = &mut tabs[visit.random.below(2) as usize];
+            let index = visit.random.below(2) as usize;
+            let other = &tabs[1 - index];
+            visit.refused_elsewhere = if other.app.grading().marking.is_kept {
+                Vec::new()
+            } else {
+                fields(other)
+            };
+
+            let tab = &mut tabs[index];
             visit.step(tab, &mut colleague, &format!("seed {seed}, step {step}"));
         }
     }
