@@ -51,6 +51,7 @@ catalogue! {
         newer: "A newer version of Flotilla has saved this file. Reload the page, or open the site that saved it.";
         really: "Delete your progress?";
         deletes: "You cannot undo this. It deletes from this browser:";
+        shared(host: &str): "All Flotilla sites at {host} share your progress, so this deletes it in each of them.";
         with_homework: "Also delete my homework:";
         delete: "Delete" as "progress";
     }
@@ -150,6 +151,8 @@ pub(crate) fn DeleteDialog(DeleteDialogProps { app, on_close }: &DeleteDialogPro
     let mut progress = state.learn().stored.clone();
     let homework = std::mem::take(&mut progress.homework);
 
+    let host = web_sys::window().and_then(|window| window.location().host().ok());
+
     let with_homework = *chosen;
     let on_switch = Callback::from(move |is_on| chosen.set(is_on));
     let delete = press(app, move || {
@@ -166,6 +169,7 @@ pub(crate) fn DeleteDialog(DeleteDialogProps { app, on_close }: &DeleteDialogPro
                 { checkbox(texts.with_homework(), with_homework, &on_switch) }
                 <ul class="work-list">for title in &homework { <li>{ title }</li> }</ul>
             }
+            if let Some(host) = host { <p class="hint">{ texts.shared(&host) }</p> }
             <div class="buttons">
                 { button("", texts.save(), press(app, || LearnMsg::ExportProgress)) }
                 { button("primary", texts.delete(), delete) }

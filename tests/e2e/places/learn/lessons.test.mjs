@@ -259,7 +259,7 @@ walk("progress moves to another browser", async (page) => {
   await other.evaluate(() => (window.pressesTwice = true));
   await button(other, "Delete progress").dblclick();
   await other.evaluate(() => (window.pressesTwice = false));
-  await reads(other.getByRole("dialog"), /one question, task or challenge/);
+  await reads(other.getByRole("dialog"), /one question, task or challenge.*All Flotilla sites at 127\.0\.0\.1:\d+ share/s);
   await button(other.getByRole("dialog"), /^Delete$/).click();
   await goes(button(other, words.repeat));
   await context.close();
