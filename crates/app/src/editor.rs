@@ -9,7 +9,7 @@ use itertools::Itertools;
 use crate::context::Context;
 use crate::effect::{PageEffect, Timer};
 use crate::session::RunId;
-use crate::storage::{SHELVED_MAX, Shelf, Storage, Stored};
+use crate::storage::{Shelf, Storage, Stored};
 
 const DRAFTS: Shelf = Shelf(Stored::EditorTexts);
 
@@ -181,7 +181,6 @@ impl Editor {
             drafts.insert(0, text.to_owned());
         }
 
-        drafts.truncate(SHELVED_MAX);
         if DRAFTS.store(&drafts, &self.storage) {
             self.storage.forget(Stored::OlderEditorText);
         }

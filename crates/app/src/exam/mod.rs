@@ -23,7 +23,7 @@ use crate::route::{ExamRoute, Proven, RepairChoice, Route};
 use crate::screen::Screen;
 use crate::session::Session;
 use crate::session::act::Act;
-use crate::storage::{SHELVED_MAX, Shelf, Storage, Stored};
+use crate::storage::{Shelf, Storage, Stored};
 use crate::unsaved::Unsaved;
 
 const TYPED_LOGS: Shelf = Shelf(Stored::TypedLogs);
@@ -240,7 +240,6 @@ impl Exam {
         if !text.trim().is_empty() {
             typed.insert(0, text.clone());
         }
-        typed.truncate(SHELVED_MAX);
         let is_stored = TYPED_LOGS.store(&typed, &cx.storage);
 
         self.show_logs(text, cx);
