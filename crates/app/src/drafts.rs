@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use flotilla_course::draft::{DraftItem, HomeworkDraft};
 
-use crate::storage::{Shelf, Storage, Stored};
+use crate::storage::{Shelf, ShelvedText, Storage, Stored};
 
 const EARLIER: Shelf = Shelf(Stored::EarlierDrafts);
 /// Stands between the id, the title and the text of each item.
@@ -22,11 +22,17 @@ pub(crate) fn shared_draft(storage: &Storage) -> Option<HomeworkDraft> {
 /// The homework leaves the shelf only once it is stored as the open one.
 pub(crate) fn keep_draft(draft: &HomeworkDraft, storage: &Storage) {
     let text = write(draft);
-    let mut earlier = EARLIER.texts(storage);
-    if storage.keep(Stored::HomeworkDraft, &text) && earlier.contains(&text) {
-        earlier.retain(|other| *other != text);
-        EARLIER.store(&earlier, storage);
+    if storage.keep(Stored::HomeworkDraft, &text) {
+        EARLIER.with(text).remove(storage);
     }
+}
+
+pub(crate) fn is_refused(storage: &Storage) -> bool {
+    storage.refused_work(Stored::HomeworkDraft).is_some()
+}
+
+pub(crate) fn shelved_text(draft: &HomeworkDraft) -> ShelvedText {
+    EARLIER.with(write(draft))
 }
 
 /// The earlier homework, without the open one.

@@ -4,6 +4,8 @@ use flotilla_course::Figure;
 use flotilla_simulator::scenario::Error;
 use flotilla_timeline::share::ShareError;
 
+use crate::storage::RunPlace;
+
 /// One note shows at a time, and it ends with its screen.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Note {
@@ -43,6 +45,8 @@ pub enum Note {
     NoPicture,
     /// The run does not fit into a link, so the browser cannot remember it.
     RunTooLong,
+    /// This place has had more than [`EARLIER_RUNS_MAX`] earlier runs.
+    OldRunDropped(RunPlace),
     /// The student has left the exercise with this number, and has not submitted its ticks.
     Unsubmitted(usize),
     StorageRefused,
@@ -52,6 +56,9 @@ pub enum Note {
     AsksForLesson,
     AsksForRun,
 }
+
+/// The number of earlier runs that the browser keeps for a place. Prepared runs do not count, and always stay.
+pub const EARLIER_RUNS_MAX: usize = 20;
 
 /// The length limit of a message on Discord.
 pub const CUT_LINK_CHARS: usize = 2_000;
@@ -68,7 +75,7 @@ impl Note {
     pub fn kind(&self) -> NoteKind {
         match self {
             Self::OnlyFirst(_, note) => note.kind(),
-            Self::Opened(_) | Self::StoryCopied => NoteKind::Passing,
+            Self::Opened(_) | Self::StoryCopied | Self::OldRunDropped(_) => NoteKind::Passing,
             Self::Copied {
                 link,
                 has_homework: false,

@@ -194,6 +194,8 @@ pub enum Sheet {
     Forecast,
     /// Names what *Delete progress* deletes, and asks.
     DeleteProgress,
+    /// Asks before it deletes an earlier lecture, run or homework.
+    DeleteEarlier,
 }
 
 /// The form in which a lecture leaves the page.

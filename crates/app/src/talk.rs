@@ -12,7 +12,7 @@ use crate::memory::{LinkedRun, RunMemory};
 use crate::screen::Screen;
 use crate::session::act::{Act, LectureAct};
 use crate::session::{RunId, Session};
-use crate::storage::{RunPlace, Shelf, Storage, Stored};
+use crate::storage::{RunPlace, Shelf, ShelvedText, Storage, Stored};
 use crate::unsaved::Unsaved;
 
 const EARLIER_LECTURES: Shelf = Shelf(Stored::EarlierLectures);
@@ -20,8 +20,8 @@ const EARLIER_LECTURES: Shelf = Shelf(Stored::EarlierLectures);
 /// Something that the lecturer has prepared, and that something else has replaced.
 #[derive(Clone)]
 pub enum EarlierTalk {
-    Lecture(Lecture),
-    Run(SharedRun),
+    Lecture(Lecture, ShelvedText),
+    Run(SharedRun, ShelvedText),
 }
 
 pub(crate) struct DeletedStop {
@@ -41,8 +41,8 @@ pub(crate) struct Talk {
     written_lecture: String,
     /// The browser's lecture, if this tab may overwrite it: it is an earlier state of the open one, or on the shelf.
     replaceable_lecture: Option<String>,
-    /// The lecture that other tabs saw when this one last stored its own.
-    shared_lecture: Option<String>,
+    /// The state of the open lecture that this tab stored last. If another tab shelves it, the next state replaces it.
+    stored_version: Option<ShelvedText>,
     /// The next lecture that opens is a new version of the open one.
     pub(crate) is_editing: bool,
 }
@@ -72,7 +72,7 @@ impl Talk {
             presented_from: Screen::Prepare,
             written_lecture: String::new(),
             replaceable_lecture: text,
-            shared_lecture: shared_lecture(storage),
+            stored_version: None,
             is_editing: false,
         };
         talk.opened_lecture(storage);
@@ -156,6 +156,7 @@ impl Talk {
     /// Only the tab remembers a lecture that was merely opened: it must not replace an unfinished one in the browser.
     pub(crate) fn opened_lecture(&mut self, storage: &Storage) {
         self.written_lecture = self.run.session.lecture().write_with_ticks();
+        self.stored_version = None;
         storage.remember(Stored::LectureOfTab, &self.written_lecture);
     }
 
@@ -166,10 +167,12 @@ impl Talk {
 
     /// Call this before the `new` lecture opens.
     pub(crate) fn shelve_lecture_for(&mut self, new: &Lecture, cx: &mut Context) {
-        let stored = cx.storage.recall(Stored::Lecture);
-        let is_new_version =
-            std::mem::take(&mut self.is_editing) && stored == self.replaceable_lecture;
-        if let Some(text) = &stored
+        let refused = cx.storage.refused_work(Stored::Lecture);
+        let stored = shared_lecture(&cx.storage);
+        let is_own = refused.is_some() || stored == self.replaceable_lecture;
+        let is_new_version = std::mem::take(&mut self.is_editing) && is_own;
+
+        if let Some(text) = refused.as_ref().or(stored.as_ref())
             && !is_new_version
             && *text != new.write_with_ticks()
             && !shelve_lecture(text, &cx.storage)
@@ -177,31 +180,59 @@ impl Talk {
         {
             cx.ask_about(Unsaved::Lecture { old });
         }
-        self.replaceable_lecture = stored;
+        if refused.is_none() {
+            self.replaceable_lecture = stored;
+        }
     }
 
     pub(crate) fn remember(&mut self, cx: &mut Context) {
         let lecture = self.run.session.lecture().write_with_ticks();
         if lecture != self.written_lecture && cx.unsaved.is_empty() {
-            self.store_lecture(lecture, &cx.storage);
+            cx.storage.keep(Stored::LectureOfTab, &lecture);
+            self.share_lecture(lecture.clone(), &cx.storage);
+            self.written_lecture = lecture;
         }
         self.memory.write(&self.run, cx);
     }
 
-    fn store_lecture(&mut self, lecture: String, storage: &Storage) {
-        storage.keep(Stored::LectureOfTab, &lecture);
-
-        // Another tab may have stored its lecture, and may be closed by now.
-        let of_other_tab = shared_lecture(storage)
-            .filter(|shared| Some(shared) != self.shared_lecture.as_ref())
-            .or_else(|| storage.recall(Stored::Lecture))
-            .filter(|stored| Some(stored) != self.replaceable_lecture.as_ref());
-        if of_other_tab.is_none_or(|text| shelve_lecture(&text, storage)) {
-            storage.keep(Stored::Lecture, &lecture);
-            self.replaceable_lecture = Some(lecture.clone());
-            self.shared_lecture = shared_lecture(storage);
+    pub(crate) fn retry(&mut self, storage: &Storage) {
+        if let Some(lecture) = storage.refused_work(Stored::Lecture) {
+            self.share_lecture(lecture, storage);
         }
-        self.written_lecture = lecture;
+        self.memory.retry(storage);
+    }
+
+    /// Makes this the lecture of the browser.
+    fn share_lecture(&mut self, lecture: String, storage: &Storage) {
+        // Another tab may have stored its lecture, and may be closed by now.
+        let stored = shared_lecture(storage);
+        if stored != self.replaceable_lecture
+            && let Some(other) = stored.filter(|other| *other != lecture)
+            && !shelve_lecture(&other, storage)
+        {
+            return storage.postpone(Stored::Lecture, lecture);
+        }
+        if !storage.keep(Stored::Lecture, &lecture) {
+            return;
+        }
+
+        if let Some(outdated) = self.stored_version.take() {
+            outdated.remove(storage);
+        }
+        // A lecture that is on the shelf already was put there on purpose, and stays.
+        if !EARLIER_LECTURES.texts(storage).contains(&lecture) {
+            self.stored_version = Some(EARLIER_LECTURES.with(lecture.clone()));
+        }
+        self.replaceable_lecture = Some(lecture);
+    }
+
+    /// Call this when the user deletes something. If it is also the browser's lecture, it must not be shelved again.
+    pub(crate) fn give_up(&mut self, deleted: &ShelvedText, storage: &Storage) {
+        if let Some(stored) = shared_lecture(storage)
+            && EARLIER_LECTURES.with(stored.clone()) == *deleted
+        {
+            self.replaceable_lecture = Some(stored);
+        }
     }
 
     pub(crate) fn has_earlier(storage: &Storage) -> bool {
@@ -211,13 +242,14 @@ impl Talk {
     }
 
     pub(crate) fn earlier(storage: &Storage) -> Vec<EarlierTalk> {
-        let texts = EARLIER_LECTURES.texts(storage);
-        let lectures = texts.iter().filter_map(|text| Lecture::parse(text).ok());
-        let runs = RunPlace::Teach.shelved_runs(storage);
-        lectures
-            .map(EarlierTalk::Lecture)
-            .chain(runs.into_iter().map(EarlierTalk::Run))
-            .collect()
+        let texts = EARLIER_LECTURES.texts(storage).into_iter();
+        let lectures = texts.filter_map(|text| {
+            let lecture = Lecture::parse(&text).ok()?;
+            Some(EarlierTalk::Lecture(lecture, EARLIER_LECTURES.with(text)))
+        });
+        let runs = RunPlace::Teach.shelved_runs(storage).into_iter();
+        let runs = runs.map(|(run, link)| EarlierTalk::Run(run, link));
+        lectures.chain(runs).collect()
     }
 
     /// A link that opens the presentation at `stop`, or at the playhead if that stop does not exist.

@@ -67,6 +67,7 @@ impl AppHandle {
         app.listen(&["pagehide", "visibilitychange"], |app, _| {
             app.send(Msg::Leave)
         });
+        app.listen(&["beforeunload"], Self::ask_before_leaving);
         app.listen(&["storage"], Self::follow_other_tab);
         app.listen(&["pointermove", "pointerdown", "keydown"], |app, _| {
             app.send(Msg::Attend)
@@ -76,6 +77,14 @@ impl AppHandle {
             web_sys::console::error_1(&why);
         }
         app
+    }
+
+    /// Only a last attempt to store everything shows whether leaving would lose work.
+    fn ask_before_leaving(&self, event: &Event) {
+        self.send(Msg::Leave);
+        if self.state().asks_before_leaving() {
+            event.prevent_default();
+        }
     }
 
     /// Handles a `storage` event. Only other tabs cause one.

@@ -2,9 +2,10 @@
 
 use flotilla_app::Msg;
 use flotilla_app::job::{Job, JobKind};
-use flotilla_app::note::{Arrival, CUT_LINK_CHARS, Note, NoteKind};
+use flotilla_app::note::{Arrival, CUT_LINK_CHARS, EARLIER_RUNS_MAX, Note, NoteKind};
 use flotilla_app::screen::{Place, Screen};
 use flotilla_app::session::view::shortened;
+use flotilla_app::storage::RunPlace;
 use flotilla_simulator::scenario::{Error, LIVE_TITLE};
 use flotilla_text::i18n::{list_with_and, paragraph};
 use gloo_timers::callback::Interval;
@@ -219,6 +220,8 @@ fn content(note: &Note, app: &AppHandle, texts: RunTexts) -> Html {
         Note::StorySaved(file) => say(&StoryTexts::new(lang).saved(file)),
         Note::NoPicture => say(texts.no_picture()),
         Note::RunTooLong => say(texts.run_too_long()),
+        Note::OldRunDropped(RunPlace::Lab) => say(&texts.old_run_dropped(EARLIER_RUNS_MAX)),
+        Note::OldRunDropped(RunPlace::Teach) => say(&texts.old_talk_dropped(EARLIER_RUNS_MAX)),
         &Note::Unsubmitted(number) => say(&texts.unsubmitted(number)),
         Note::StorageRefused => say(texts.storage_refused()),
         Note::AsksForLog => say(texts.asks_for_log()),

@@ -7,7 +7,7 @@ use super::help::Help;
 use super::preferences::Preferences;
 use super::unsaved::unsaved_dialog;
 use crate::ui::places::learn::{DeleteDialog, hand_in_dialog, reach_dialog};
-use crate::ui::places::teach::{ForecastDialog, offer_to_add};
+use crate::ui::places::teach::{ForecastDialog, delete_earlier_dialog, offer_to_add};
 use crate::ui::views::cluster::conditions::link_dialog;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::workbench::pictures::Pictures;
@@ -62,6 +62,7 @@ pub(super) fn sheet(bench: &Workbench, preferences: &Preferences) -> Html {
         Sheet::HandIn => hand_in_dialog(&bench.app, on_close),
         Sheet::Forecast => html! { <ForecastDialog app={bench.app.clone()} {on_close} /> },
         Sheet::DeleteProgress => html! { <DeleteDialog app={bench.app.clone()} {on_close} /> },
+        Sheet::DeleteEarlier => delete_earlier_dialog(&bench.app, on_close),
         Sheet::AddToLecture(handout) => offer_to_add(&bench.app, handout),
     }
 }

@@ -79,6 +79,8 @@ catalogue! {
         race: "This run shows a split vote. Press Play, or drag a timer to break the tie.";
         paused: "The run is paused. Press Play to start it.";
         run_too_long: "The browser cannot remember this run, because it is too long for a link. Save it as a scenario.";
+        old_run_dropped(count: usize): "The browser keeps {count} earlier runs, so it now forgets your oldest. To keep a run, save it as a scenario.";
+        old_talk_dropped(count: usize): "The browser keeps {count} earlier runs without stops, so it now forgets your oldest. Runs with stops always stay.";
         unsubmitted(number: usize): "Your ticks in item {number} are kept. They count only once you press “Submit the answer” there.";
         storage_refused:
             "The browser cannot remember your work, because its storage is full or turned off. Before you leave, save what you want to keep as a file or a link.";

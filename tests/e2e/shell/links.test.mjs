@@ -7,8 +7,8 @@ import { eventually } from "../support/eventually.mjs";
 import { otherVisitor, walk } from "../support/harness.mjs";
 import { isInSight } from "../support/layout.mjs";
 import {
-  alert, becomes, button, choose, counts, download, dropFiles, enter, fromMenu, inClock, isMoment, moment, newRun, node, openSettings,
-  reads, said, seek, stand, state, words, write,
+  alert, becomes, button, choose, counts, download, dropFiles, enter, fromMenu, goes, inClock, isMoment, moment, newRun, node,
+  openSettings, reads, said, seek, stand, state, words, write,
 } from "../support/user.mjs";
 
 const VISITS = JSON.parse(await readFile(new URL("../../stored/visits.json", import.meta.url), "utf8"));
@@ -187,6 +187,28 @@ walk("the page works when storage is full or blocked", async (page) => {
   await reads(alert(page), /cannot remember/);
   await page.reload();
   await hasSeed(page, 7);
+
+  // A lecturer's work holds up leaving, until the browser has room for it.
+  await page.evaluate(() => {
+    for (let size = 2 ** 23, key = 0; size >= 1; key++) {
+      try {
+        localStorage.setItem(key, "x".repeat(size));
+      } catch {
+        size /= 2;
+      }
+    }
+  });
+  await page.evaluate(() => (location.hash = "teach/homework"));
+  await button(page, "Add 3 exercises").click();
+  await reads(alert(page), /cannot remember/);
+  const mayLeave = () => page.evaluate(() => window.dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  assert.equal(await mayLeave(), false);
+  await page.evaluate(() => localStorage.clear());
+  assert.equal(await mayLeave(), true);
+  await goes(alert(page));
+  await page.reload();
+  await page.getByText("3 items. Points: 3.").waitFor();
+  await page.evaluate(() => (location.hash = ""));
 
   await page.addInitScript(() => {
     for (const storage of ["localStorage", "sessionStorage"]) {

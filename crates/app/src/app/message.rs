@@ -26,7 +26,7 @@ use crate::session::WhyAct;
 use crate::session::act::Act;
 use crate::session::selection::Selection;
 use crate::slides::SlideMsg;
-use crate::storage::Preference;
+use crate::storage::{Preference, ShelvedText};
 use crate::talk::EarlierTalk;
 use crate::unsaved::UnsavedAnswer;
 use crate::what_if::WhatIfMsg;
@@ -85,6 +85,9 @@ pub enum Msg {
     DeleteStop(usize),
     PutStopBack,
     OpenEarlierTalk(Box<EarlierTalk>),
+    /// Opens [`Sheet::DeleteEarlier`] for the work that its list shows under this name.
+    AskToDeleteEarlier(String, ShelvedText),
+    DeleteEarlier,
     /// Takes the lab's run as the attempt at its homework.
     ContinueHomework,
 

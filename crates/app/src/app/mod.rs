@@ -55,11 +55,20 @@ use crate::session::{Session, WhyAct};
 use crate::settings::ClusterSettings;
 use crate::slides::SlideShow;
 use crate::sources::Sources;
-use crate::storage::{Preference, RunPlace, Storage, Stored};
+use crate::storage::{Preference, RunPlace, ShelvedText, Storage, Stored};
 use crate::talk::{EarlierTalk, Talk};
 use crate::unsaved::UnsavedAnswer;
 use crate::what_if::RunComparison;
 use crate::your_raft::YourRaft;
+
+/// The state of [`Note::StorageRefused`].
+#[derive(Clone, Copy, PartialEq)]
+enum StorageWarning {
+    Needless,
+    /// It shows on every screen, unless a later note does.
+    Shown,
+    Dismissed,
+}
 
 pub struct App {
     cx: Context,
@@ -97,8 +106,9 @@ pub struct App {
     last_screens: [Screen; Place::ALL.len()],
     /// [`Timer::Remember`] is running.
     will_remember: bool,
-    /// The user has been told that the storage refuses their work.
-    is_warned: bool,
+    warning: StorageWarning,
+    /// The name and the text of the work about which [`Sheet::DeleteEarlier`] asks.
+    work_to_delete: Option<(String, ShelvedText)>,
     work: Vec<LocalFuture<Msg>>,
 }
 
@@ -145,7 +155,8 @@ impl App {
             address: address.to_owned(),
             last_screens: Place::ALL.map(Place::first_screen),
             will_remember: false,
-            is_warned: false,
+            warning: StorageWarning::Needless,
+            work_to_delete: None,
             work: Vec::new(),
             cx,
         };
@@ -212,13 +223,15 @@ impl App {
         self.respond(true)
     }
 
-    /// Writes to the storage. The page is drawn again only if that leads to a warning.
+    /// Writes to the storage. The page is drawn again only if that concerns a warning.
     fn remember_and_warn(&mut self) -> MsgOutcome {
         let before = (self.cx.note.clone(), self.cx.unsaved.len());
+        let had_warning = self.warning != StorageWarning::Needless;
         self.remember();
+        self.retry_refused();
         self.warn_of_storage();
 
-        if (self.cx.note.clone(), self.cx.unsaved.len()) != before {
+        if had_warning || (self.cx.note.clone(), self.cx.unsaved.len()) != before {
             self.cx.effects.push(PageEffect::Draw);
         }
         self.respond(false)
@@ -306,6 +319,11 @@ impl App {
             Msg::DeleteStop(place) => self.talk.delete_stop(place),
             Msg::PutStopBack => self.talk.put_stop_back(),
             Msg::OpenEarlierTalk(talk) => self.open_earlier_talk(*talk),
+            Msg::AskToDeleteEarlier(name, text) => {
+                self.work_to_delete = Some((name, text));
+                self.cx.sheet = Some(Sheet::DeleteEarlier);
+            }
+            Msg::DeleteEarlier => self.delete_earlier(),
             Msg::Prepare => self.copy_to_teach(Screen::Prepare),
             Msg::Present => self.copy_to_teach(Screen::Present),
             Msg::Round(msg) => self.on_round(msg),
@@ -396,6 +414,7 @@ impl App {
             Msg::ChooseTab(tab) => self.change_details(|details| details.tab = tab.to_owned()),
             Msg::OpenTab(tab) => self.open_tab(tab),
             Msg::OpenSettings(subject) => self.open_settings(subject),
+            Msg::Note(None) => self.dismiss_note(),
             Msg::Note(note) => self.cx.note = note,
             Msg::DismissArrival => self.dismiss_arrival(),
             Msg::DismissFailure => self.failure = None,
@@ -540,7 +559,7 @@ impl App {
         } else if session.is_some_and(|session| session.selected().is_some()) {
             self.session().select(None);
         } else if self.cx.note.is_some() {
-            self.cx.note = None;
+            self.dismiss_note();
         } else if self.shows_panel() {
             self.close_panel();
         } else {
@@ -605,11 +624,26 @@ impl App {
         }
     }
 
-    /// An embedded page stores nothing by design, and says so in the manual.
     fn warn_of_storage(&mut self) {
-        if self.cx.storage.has_lost_work() && !self.is_warned && !self.cx.host.is_embedded() {
-            self.is_warned = true;
-            self.cx.note = Some(Note::StorageRefused);
+        if !self.has_lost_work() {
+            self.warning = StorageWarning::Needless;
+            self.cx.note.take_if(|note| *note == Note::StorageRefused);
+            return;
+        }
+
+        match self.warning {
+            StorageWarning::Needless => {
+                self.warning = StorageWarning::Shown;
+                self.cx.note = Some(Note::StorageRefused);
+            }
+            StorageWarning::Shown => _ = self.cx.note.get_or_insert(Note::StorageRefused),
+            StorageWarning::Dismissed => {}
+        }
+    }
+
+    fn dismiss_note(&mut self) {
+        if self.cx.note.take() == Some(Note::StorageRefused) {
+            self.warning = StorageWarning::Dismissed;
         }
     }
 

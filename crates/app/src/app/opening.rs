@@ -123,12 +123,12 @@ impl App {
     pub(super) fn open_earlier_talk(&mut self, talk: EarlierTalk) {
         self.remember();
         let opened = match talk {
-            EarlierTalk::Lecture(lecture) => {
+            EarlierTalk::Lecture(lecture, _) => {
                 let opened = self.open_lecture(lecture, 0);
                 self.talk.own_lecture();
                 opened
             }
-            EarlierTalk::Run(run) => {
+            EarlierTalk::Run(run, _) => {
                 let session = &self.talk.run.session;
                 let opened = session.act(Act::OpenLink(Rc::new(run)));
                 opened.map(|()| session.mark_restored(false))

@@ -1,4 +1,4 @@
-//! Keeps the runs that others replace, and carries out the user's answer if the browser has refused to keep something.
+//! Keeps the runs that others replace, deletes earlier work, and deals with the work that the browser has refused.
 
 use flotilla_timeline::share::Lecture;
 
@@ -15,6 +15,45 @@ impl App {
     /// The work about which the page asks.
     pub fn unsaved(&self) -> Option<&Unsaved> {
         self.cx.unsaved.first()
+    }
+
+    /// `true` while the browser lacks something that the user has made. A frame stores nothing by design.
+    pub fn has_lost_work(&self) -> bool {
+        self.cx.storage.has_lost_work() && !self.cx.host.is_embedded()
+    }
+
+    /// `true` if the browser should ask before the page closes, because a student or a lecturer would lose work.
+    pub fn asks_before_leaving(&self) -> bool {
+        self.has_lost_work() && self.cx.storage.has_lost_coursework()
+    }
+
+    /// The name of the work about which [`Sheet::DeleteEarlier`](crate::screen::Sheet::DeleteEarlier) asks.
+    pub fn work_to_delete(&self) -> Option<&str> {
+        self.work_to_delete.as_ref().map(|(name, _)| name.as_str())
+    }
+
+    pub(super) fn delete_earlier(&mut self) {
+        self.cx.sheet = None;
+        if let Some((_, text)) = self.work_to_delete.take() {
+            text.remove(&self.cx.storage);
+            self.talk.give_up(&text, &self.cx.storage);
+            self.composer.read_shelf(&self.cx);
+            self.retry_refused();
+        }
+    }
+
+    /// This tab or another one may have made room. While the page asks about unsaved work, nothing may overwrite that.
+    pub(super) fn retry_refused(&mut self) {
+        if self.cx.host.is_embedded() || !self.cx.unsaved.is_empty() {
+            return;
+        }
+
+        let storage = &self.cx.storage;
+        storage.retry();
+        self.talk.retry(storage);
+        self.composer.retry(&self.cx);
+        self.grading.retry(storage);
+        self.lab_memory.retry(storage);
     }
 
     pub(super) fn shelve_replaced_runs(&mut self) {

@@ -18,6 +18,7 @@ use crate::effect::{FocusTarget, PageEffect};
 use crate::learn::library::Library;
 use crate::screen::Screen;
 use crate::session::Session;
+use crate::storage::ShelvedText;
 use crate::unsaved::Unsaved;
 
 const MAX_UNDO: usize = 100;
@@ -183,6 +184,22 @@ impl Composer {
             .position(|other| other.id == self.draft.id)
     }
 
+    /// Names one of [`Self::shelf`] for deleting it.
+    pub fn shelved_text(draft: &HomeworkDraft) -> ShelvedText {
+        drafts::shelved_text(draft)
+    }
+
+    pub(crate) fn read_shelf(&mut self, cx: &Context) {
+        self.shelf = drafts::shelf(&cx.storage);
+    }
+
+    pub(crate) fn retry(&mut self, cx: &Context) {
+        if drafts::is_refused(&cx.storage) {
+            self.follow_storage(cx);
+            self.store(cx);
+        }
+    }
+
     fn find_originals(&mut self, lang: Lang) {
         let drafts = self.shelf.iter().chain([&self.draft]);
         let used = ReadyWorksheet::ALL
@@ -205,7 +222,7 @@ impl Composer {
         cx.show(Screen::Composer);
         self.refusal = None;
         self.follow_storage(cx);
-        self.shelf = drafts::shelf(&cx.storage);
+        self.read_shelf(cx);
         if self.draft.id.is_empty() {
             self.draft = blank(cx);
         }
@@ -231,7 +248,7 @@ impl Composer {
             .edited
             .and_then(|place| find_again(&self.draft, place, &stored));
         self.draft = stored;
-        self.shelf = drafts::shelf(&cx.storage);
+        self.read_shelf(cx);
         self.earlier.clear();
         self.typing = None;
         self.read(cx);
@@ -435,7 +452,7 @@ impl Composer {
             return cx.ask_about(Unsaved::Homework { new: earlier });
         }
         self.set(earlier, cx);
-        self.shelf = drafts::shelf(&cx.storage);
+        self.read_shelf(cx);
     }
 
     fn card(
@@ -470,7 +487,7 @@ impl Composer {
 
     pub(crate) fn replace_anyway(&mut self, draft: HomeworkDraft, cx: &Context) {
         self.change(draft, None, cx);
-        self.shelf = drafts::shelf(&cx.storage);
+        self.read_shelf(cx);
     }
 
     /// The lesson and the students' link. With a mistake, the focus goes to that instead.
@@ -520,10 +537,14 @@ impl Composer {
     }
 
     fn set(&mut self, draft: HomeworkDraft, cx: &Context) {
-        drafts::keep_draft(&draft, &cx.storage);
-        self.shared = drafts::shared_draft(&cx.storage);
         self.draft = draft;
+        self.store(cx);
         self.read(cx);
+    }
+
+    fn store(&mut self, cx: &Context) {
+        drafts::keep_draft(&self.draft, &cx.storage);
+        self.shared = drafts::shared_draft(&cx.storage);
     }
 
     /// A draft without items is no mistake until the lecturer wants to use it.

@@ -265,9 +265,19 @@ impl Marking {
         self.stored = stored;
     }
 
+    pub(super) fn retry(&mut self, storage: &Storage) {
+        let key = Stored::Marks.of(&self.book.homework);
+        if storage.refused_work(key).is_some() {
+            self.follow_other_tabs(storage);
+            self.store(storage);
+        }
+    }
+
     fn store(&mut self, storage: &Storage) {
         let key = Stored::Marks.of(&self.book.homework);
-        if self.book != self.stored {
+        if self.book == self.stored {
+            storage.withdraw(&key);
+        } else {
             if self.book.is_empty() {
                 storage.forget(key);
             } else {

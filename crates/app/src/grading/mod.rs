@@ -32,7 +32,7 @@ use crate::host::{LocalFuture, UserFile};
 use crate::job::JobKind;
 use crate::note::Note;
 use crate::screen::Screen;
-use crate::storage::Stored;
+use crate::storage::{Storage, Stored};
 
 pub enum GradingMsg {
     AddFiles(Vec<UserFile>),
@@ -312,6 +312,13 @@ impl Grading {
             }
         }
         None
+    }
+
+    pub(crate) fn retry(&mut self, storage: &Storage) {
+        self.marking.retry(storage);
+        for marking in self.other_markings.values_mut() {
+            marking.retry(storage);
+        }
     }
 
     fn turn_to_marks_of(&mut self, homework: &str) {

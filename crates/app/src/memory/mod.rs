@@ -73,7 +73,15 @@ struct StoredRun {
 impl StoredRun {
     /// A damaged link counts as forgotten.
     fn recall(storage: &Storage, key: Stored) -> Option<Self> {
-        let text = storage.recall(key)?;
+        Self::read(&storage.recall(key)?)
+    }
+
+    /// The browser's run as other tabs see it, if the user has made it.
+    fn made_in(place: RunPlace, storage: &Storage) -> Option<Self> {
+        Self::read(&storage.recall_stored(&place.of_browser().into())?).filter(Self::is_made)
+    }
+
+    fn read(text: &str) -> Option<Self> {
         let mut lines = text.split('\n');
         Some(Self {
             shared: decode(lines.next()?).ok()?,
@@ -101,6 +109,14 @@ impl StoredRun {
     }
 }
 
+/// The page says once in a visit that a place's oldest runs leave the shelf.
+#[derive(Clone, Copy, PartialEq)]
+enum DropNote {
+    Needless,
+    Due,
+    Shown,
+}
+
 /// Writes one place's run to the storage, and restores it.
 pub(crate) struct RunMemory {
     place: RunPlace,
@@ -113,6 +129,7 @@ pub(crate) struct RunMemory {
     own_link: Option<String>,
     /// The user has been told that this run is too long.
     too_long: Option<RunId>,
+    drop_note: DropNote,
 }
 
 impl RunMemory {
@@ -125,6 +142,7 @@ impl RunMemory {
             written_run: None,
             own_link: None,
             too_long: None,
+            drop_note: DropNote::Needless,
         };
 
         let restored = [place.of_tab(), place.of_browser()]
@@ -165,6 +183,7 @@ impl RunMemory {
 
     /// Forgets the tab's run. The browser's storage keeps a run from another tab.
     pub(crate) fn forget(place: RunPlace, storage: &Storage) {
+        storage.withdraw(&place.of_browser().into());
         let [of_tab, of_browser] =
             [place.of_tab(), place.of_browser()].map(|key| StoredRun::recall(storage, key));
         storage.forget(place.of_tab());
@@ -183,17 +202,29 @@ impl RunMemory {
     }
 
     /// Keeps the user's run, if another one has replaced it since the last call.
-    pub(crate) fn shelve_replaced(&self, run: &LinkedRun, cx: &mut Context) {
-        let Some(old) = run.session.take_replaced().filter(has_work) else {
-            return;
-        };
-
+    pub(crate) fn shelve_replaced(&mut self, run: &LinkedRun, cx: &mut Context) {
         let place = self.place;
-        match place.shelve(&old, &cx.storage) {
-            Some(link) => _ = cx.storage.remember(place.previous(), &link),
-            None if cx.host.is_embedded() => {}
-            None => cx.ask_about(Unsaved::Run { old, place }),
+        if let Some(old) = run.session.take_replaced().filter(has_work) {
+            match self.shelve(&old, &cx.storage) {
+                Some(link) => _ = cx.storage.remember(place.previous(), &link),
+                None if cx.host.is_embedded() => {}
+                None => cx.ask_about(Unsaved::Run { old, place }),
+            }
         }
+
+        if self.drop_note == DropNote::Due && cx.note.is_none() && !cx.host.is_embedded() {
+            self.drop_note = DropNote::Shown;
+            cx.note = Some(Note::OldRunDropped(place));
+        }
+    }
+
+    /// Returns the run's link, or `None` if the browser does not keep it.
+    fn shelve(&mut self, run: &SharedRun, storage: &Storage) -> Option<String> {
+        let shelved = self.place.shelve(run, storage)?;
+        if shelved.has_dropped && self.drop_note == DropNote::Needless {
+            self.drop_note = DropNote::Due;
+        }
+        Some(shelved.link)
     }
 
     pub(crate) fn write(&mut self, run: &LinkedRun, cx: &mut Context) {
@@ -251,26 +282,41 @@ impl RunMemory {
 
     fn store(&mut self, stored: &StoredRun, link: String, storage: &Storage) {
         let place = self.place;
-        let made_run = || StoredRun::recall(storage, place.of_browser()).filter(StoredRun::is_made);
 
         // The next visit begins with the run that the user made last, or else with the last one that they opened.
-        let is_for_next_visit = stored.is_made() || stored.is_own() && made_run().is_none();
+        let is_for_next_visit =
+            stored.is_made() || stored.is_own() && StoredRun::made_in(place, storage).is_none();
         if !is_for_next_visit {
             storage.remember(place.of_tab(), &stored.text(&link));
             return;
         }
         storage.keep(place.of_tab(), &stored.text(&link));
+        self.share(&stored.shared, link, storage);
+    }
+
+    /// Makes this the run of the browser.
+    fn share(&mut self, run: &SharedRun, link: String, storage: &Storage) {
+        let key = self.place.of_browser();
 
         // Another tab may have stored its run, and may be closed by now.
-        if storage.recall(place.of_browser()) != self.own_link
-            && let Some(other) = made_run()
-            && !contains(&stored.shared, &other.shared)
-            && place.shelve(&other.shared, storage).is_none()
+        if storage.recall_stored(&key.into()) != self.own_link
+            && let Some(other) = StoredRun::made_in(self.place, storage)
+            && !contains(run, &other.shared)
+            && self.shelve(&other.shared, storage).is_none()
         {
-            return;
+            return storage.postpone(key, link);
         }
-        storage.keep(place.of_browser(), &link);
-        self.own_link = Some(link);
+        if storage.keep(key, &link) {
+            self.own_link = Some(link);
+        }
+    }
+
+    pub(crate) fn retry(&mut self, storage: &Storage) {
+        if let Some(link) = storage.refused_work(self.place.of_browser())
+            && let Ok(run) = decode(&link)
+        {
+            self.share(&run, link, storage);
+        }
     }
 }
 
@@ -279,9 +325,10 @@ fn earlier_runs(place: RunPlace, shown: Option<&SharedRun>, storage: &Storage) -
     let latest = [place.previous(), place.of_browser()]
         .into_iter()
         .filter_map(|key| Some(StoredRun::recall(storage, key)?.shared));
+    let shelved = place.shelved_runs(storage).into_iter().map(|(run, _)| run);
 
     let mut earlier: Vec<SharedRun> = Vec::new();
-    for run in latest.chain(place.shelved_runs(storage)) {
+    for run in latest.chain(shelved) {
         if !earlier.iter().chain(shown).any(|kept| contains(kept, &run)) {
             earlier.push(run);
         }

@@ -3,8 +3,15 @@
 use flotilla_timeline::share::{SharedRun, decode, encode};
 
 use super::is_prepared;
+use crate::note::EARLIER_RUNS_MAX;
 use crate::sources::continues;
-use crate::storage::{RunPlace, SHELVED_MAX, Shelf, Storage, Stored};
+use crate::storage::{RunPlace, Shelf, ShelvedText, Storage, Stored};
+
+pub(super) struct ShelvedRun {
+    pub(super) link: String,
+    /// An older run has left the shelf to make room.
+    pub(super) has_dropped: bool,
+}
 
 impl RunPlace {
     pub(super) const fn of_browser(self) -> Stored {
@@ -37,14 +44,15 @@ impl RunPlace {
     }
 
     /// The latest comes first. A damaged link counts as forgotten.
-    pub(crate) fn shelved_runs(self, storage: &Storage) -> Vec<SharedRun> {
-        let links = self.shelf().texts(storage);
-        links.iter().filter_map(|link| decode(link).ok()).collect()
+    pub(crate) fn shelved_runs(self, storage: &Storage) -> Vec<(SharedRun, ShelvedText)> {
+        let links = self.shelf().texts(storage).into_iter();
+        let runs = links.filter_map(|link| Some((decode(&link).ok()?, self.shelf().with(link))));
+        runs.collect()
     }
 
-    /// Puts a run on the shelf, in the place of its earlier states. Returns its link, or `None` if no link holds it or
-    /// the browser refuses it.
-    pub(super) fn shelve(self, run: &SharedRun, storage: &Storage) -> Option<String> {
+    /// Puts a run on the shelf, in the place of its earlier states. Returns `None` if no link holds it or the browser
+    /// refuses it.
+    pub(super) fn shelve(self, run: &SharedRun, storage: &Storage) -> Option<ShelvedRun> {
         let mut run = run.clone();
         if let Some(presentation) = &mut run.presentation {
             presentation.is_shown = false;
@@ -64,12 +72,17 @@ impl RunPlace {
             // A few actions are soon repeated, but a lecturer needs prepared stops again next year.
             if is_prepared(&earlier) {
                 links.push(other);
-            } else if unprepared < SHELVED_MAX {
+            } else {
                 unprepared += 1;
-                links.push(other);
+                if unprepared <= EARLIER_RUNS_MAX {
+                    links.push(other);
+                }
             }
         }
-        self.shelf().store(&links, storage).then_some(link)
+
+        let has_dropped = unprepared > EARLIER_RUNS_MAX;
+        let is_stored = self.shelf().store(&links, storage);
+        is_stored.then_some(ShelvedRun { link, has_dropped })
     }
 }
 

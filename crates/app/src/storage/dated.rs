@@ -16,6 +16,13 @@ pub(crate) struct DatedValue {
 }
 
 impl DatedValue {
+    pub(super) const fn undated(text: String) -> Self {
+        Self {
+            text,
+            changed: ChangeTimes::new(),
+        }
+    }
+
     /// 0 if the time is not known.
     pub(crate) fn time_of(&self, part: &str) -> u64 {
         self.changed.get(part).copied().unwrap_or_default()
@@ -58,18 +65,26 @@ pub(crate) fn part_of_work(card: &str, student: &str) -> String {
 }
 
 /// The name and the content of each part. A value that changes as a whole has one part, with an empty name.
-fn parts(text: &str, merge: Merge) -> BTreeMap<String, &str> {
+pub(super) fn parts(text: &str, merge: Merge) -> BTreeMap<String, &str> {
     match merge {
-        Merge::Whole | Merge::Levels => [(String::new(), text)].into(),
-        Merge::Cards => BTreeMap::from_iter(text.lines().map(|line| {
-            let (card, status) = line.split_once(' ').unwrap_or((line, ""));
-            (card.to_owned(), status)
-        })),
-        Merge::Work => BTreeMap::from_iter(text.lines().filter_map(|line| {
-            let mut fields = line.split(' ');
+        Merge::Whole | Merge::Levels => BTreeMap::from_iter(part(text, merge)),
+        Merge::Cards | Merge::Work => text.lines().filter_map(|line| part(line, merge)).collect(),
+    }
+}
+
+/// The name and the content of the part with this text. `None` for a damaged line.
+pub(super) fn part(text: &str, merge: Merge) -> Option<(String, &str)> {
+    match merge {
+        Merge::Whole | Merge::Levels => Some((String::new(), text)),
+        Merge::Cards => {
+            let (card, status) = text.split_once(' ').unwrap_or((text, ""));
+            Some((card.to_owned(), status))
+        }
+        Merge::Work => {
+            let mut fields = text.split(' ');
             let card = fields.next()?;
             let work = fields.next()?;
             Some((part_of_work(card, fields.next().unwrap_or("0")), work))
-        })),
+        }
     }
 }

@@ -27,8 +27,21 @@ pub(crate) enum Merge {
     Work,
 }
 
+/// The way in which a value that the browser has refused meets one that another tab has stored since.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Sharing {
+    /// The other tab's value holds, because it is the later one.
+    Whole,
+    /// The lines of both tabs hold.
+    Lines(Merge),
+    /// The texts of both tabs hold.
+    Shelf,
+    /// The code that writes the value first shelves, adopts or merges the other tab's. So only that code may try again.
+    Guarded,
+}
+
 macro_rules! table {
-    ($($(#[$doc:meta])* $row:ident: $name:literal, $area:ident, $owner:expr;)*) => {
+    ($($(#[$doc:meta])* $row:ident: $name:literal, $area:ident, $owner:expr $(, $sharing:ident)?;)*) => {
         /// A row of the table. If its name ends in `-` or `/`, an id follows.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum Stored {
@@ -42,6 +55,13 @@ macro_rules! table {
                 use Owner::*;
                 match self {
                     $(Self::$row => ($name, StorageArea::$area, $owner),)*
+                }
+            }
+
+            const fn marked_sharing(self) -> Sharing {
+                match self {
+                    $($(Self::$row => Sharing::$sharing,)?)*
+                    _ => Sharing::Whole,
                 }
             }
         }
@@ -78,18 +98,18 @@ table! {
     /// Pages without lessons marked a visit with it.
     Visited: "flotilla-tour", Browser, Page;
 
-    LabRun: "flotilla-lab-run", Browser, User;
+    LabRun: "flotilla-lab-run", Browser, User, Guarded;
     LabRunOfTab: "flotilla-lab-run", Tab, User;
     PreviousLabRun: "flotilla-lab-run-previous", Tab, User;
-    EarlierLabRuns: "flotilla-lab-runs-earlier", Browser, User;
-    EditorTexts: "flotilla-drafts", Browser, User;
+    EarlierLabRuns: "flotilla-lab-runs-earlier", Browser, User, Shelf;
+    EditorTexts: "flotilla-drafts", Browser, User, Shelf;
     EditorTextOfTab: "flotilla-draft", Tab, User;
     /// The one draft of pages without a shelf of them.
     OlderEditorText: "flotilla-draft", Browser, User;
     /// The text of the file that was opened last.
     FileText: "flotilla-text", Tab, User;
     ShownLogs: "flotilla-question", Tab, User;
-    TypedLogs: "flotilla-typed-logs", Browser, User;
+    TypedLogs: "flotilla-typed-logs", Browser, User, Shelf;
     /// The one run of pages without places.
     OlderRun: "flotilla-run", Browser, User;
     OlderRunOfTab: "flotilla-run", Tab, User;
@@ -97,19 +117,19 @@ table! {
     /// Present if that run came from a link, and the user has not acted on it.
     OlderRunIsGuest: "flotilla-run-guest", Tab, User;
 
-    TeachRun: "flotilla-teach-run", Browser, Lecturer;
+    TeachRun: "flotilla-teach-run", Browser, Lecturer, Guarded;
     TeachRunOfTab: "flotilla-teach-run", Tab, Lecturer;
     PreviousTeachRun: "flotilla-teach-run-previous", Tab, Lecturer;
-    EarlierTeachRuns: "flotilla-teach-runs-earlier", Browser, Lecturer;
-    Lecture: "flotilla-lecture", Browser, Lecturer;
+    EarlierTeachRuns: "flotilla-teach-runs-earlier", Browser, Lecturer, Shelf;
+    Lecture: "flotilla-lecture", Browser, Lecturer, Guarded;
     LectureOfTab: "flotilla-lecture", Tab, Lecturer;
-    EarlierLectures: "flotilla-lectures-earlier", Browser, Lecturer;
+    EarlierLectures: "flotilla-lectures-earlier", Browser, Lecturer, Shelf;
     /// The number and the address of the slide that was shown last.
     LeftSlide: "flotilla-slide", Browser, Lecturer;
-    HomeworkDraft: "flotilla-homework-draft", Browser, Lecturer;
-    EarlierDrafts: "flotilla-homework-earlier", Browser, Lecturer;
+    HomeworkDraft: "flotilla-homework-draft", Browser, Lecturer, Guarded;
+    EarlierDrafts: "flotilla-homework-earlier", Browser, Lecturer, Shelf;
     Assignment: "flotilla-assignment", Tab, Lecturer;
-    Marks: "flotilla-marks/", Browser, Lecturer;
+    Marks: "flotilla-marks/", Browser, Lecturer, Guarded;
 
     /// `bookmark.js` adds the lines of the chapters and of their questions.
     Progress: "flotilla-lessons", Browser, Student(Merge::Cards);
@@ -139,6 +159,21 @@ impl Stored {
         match self.row().2 {
             Owner::Student(merge) => Some(merge),
             Owner::Page | Owner::User | Owner::Lecturer => None,
+        }
+    }
+
+    pub(super) const fn sharing(self) -> Sharing {
+        match self.merge() {
+            Some(merge @ (Merge::Cards | Merge::Work)) => Sharing::Lines(merge),
+            Some(Merge::Whole | Merge::Levels) | None => self.marked_sharing(),
+        }
+    }
+
+    /// `true` for the values of a student or a lecturer.
+    pub(super) const fn is_coursework(self) -> bool {
+        match self.row().2 {
+            Owner::Student(_) | Owner::Lecturer => true,
+            Owner::Page | Owner::User => false,
         }
     }
 

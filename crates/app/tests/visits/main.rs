@@ -24,6 +24,7 @@ mod far_servers;
 mod first_screen;
 mod follow_ups;
 mod forecasts;
+mod full_storage;
 mod homework;
 mod imported_answers;
 mod keys;

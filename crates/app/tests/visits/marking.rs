@@ -376,6 +376,20 @@ fn full_storage_keeps_the_marks_for_this_visit_and_warns() {
 }
 
 #[test]
+fn refused_marks_are_stored_once_they_fit() {
+    let list = moodle_list(&[("Ana", "One.")]);
+    let mut tab = lecturer(&Rc::default(), &list);
+    tab.browser().leave_room(0);
+    set_value(&mut tab, "2");
+    mark(&mut tab, &[0], "2");
+
+    tab.browser().state.set(StorageState::Works);
+    tab.wait();
+    assert_eq!(tab.app.note(), None);
+    assert_eq!(moodle_grades(&mut lecturer(tab.browser(), &list)), ["5"]);
+}
+
+#[test]
 fn frame_does_not_claim_to_keep_the_marks() {
     let browser = Browser {
         is_embedded: true,

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use flotilla_app::composer::ComposerMsg;
+use flotilla_app::composer::{Composer, ComposerMsg};
 use flotilla_app::editor::EditorMsg;
 use flotilla_app::exam::ExamMsg;
-use flotilla_app::note::Arrival;
+use flotilla_app::note::{Arrival, Note};
 use flotilla_app::session::act::{Act, LectureAct};
+use flotilla_app::storage::{RunPlace, ShelvedText};
 use flotilla_app::unsaved::UnsavedAnswer;
 use flotilla_app::{EarlierTalk, Msg};
 use flotilla_course::draft::ItemField;
@@ -17,6 +18,7 @@ use crate::browser::{Browser, StorageState, Tab, own_steps};
 use crate::controls::add_stop;
 
 const LOGS: &str = "S1: 1 1 7\nS2: 1 1\nS3: 1";
+pub const LECTURE: &str = "title = 'Other'\n[[run]]\ntitle = 'One'";
 
 fn restarted(tab: &mut Tab, address: &str) -> Tab {
     tab.send(Msg::Leave);
@@ -34,10 +36,31 @@ fn last_download(tab: &Tab) -> &str {
     str::from_utf8(&tab.downloads.last().unwrap().1).unwrap()
 }
 
-fn has_lecture(talks: &[EarlierTalk], title: &str) -> bool {
+pub fn has_lecture(talks: &[EarlierTalk], title: &str) -> bool {
     talks
         .iter()
-        .any(|talk| matches!(talk, EarlierTalk::Lecture(lecture) if lecture.title == title))
+        .any(|talk| matches!(talk, EarlierTalk::Lecture(lecture, _) if lecture.title == title))
+}
+
+pub fn with_lecture(browser: &Rc<Browser>) -> Tab {
+    let mut tab = Tab::open(browser, "teach");
+    tab.drop_file("lecture.toml", LECTURE);
+    tab
+}
+
+pub fn rename_lecture(tab: &mut Tab, title: &str) {
+    tab.act(Act::Lecture(LectureAct::Title(title.into())));
+    tab.send(Msg::Leave);
+}
+
+pub fn shelved_text(talk: &EarlierTalk) -> ShelvedText {
+    let (EarlierTalk::Lecture(_, text) | EarlierTalk::Run(_, text)) = talk;
+    text.clone()
+}
+
+pub fn delete_earlier(tab: &mut Tab, text: ShelvedText) {
+    tab.send(Msg::AskToDeleteEarlier(String::new(), text));
+    tab.send(Msg::DeleteEarlier);
 }
 
 fn with_stop() -> Tab {
@@ -116,18 +139,18 @@ fn own_lecture_outlasts_changing_another() {
     let mut tab = with_stop();
     tab.act(Act::Lecture(LectureAct::Add));
     tab.act(Act::Lecture(LectureAct::Title("Mine".into())));
-    tab.drop_file("other.toml", "title = 'Other'\n[[run]]\ntitle = 'One'");
+    tab.drop_file("other.toml", LECTURE);
     tab.act(Act::Lecture(LectureAct::Title("Changed".into())));
 
     let mut next = restarted(&mut tab, "teach");
     let talk = next.app.earlier_talks().remove(0);
-    assert!(matches!(&talk, EarlierTalk::Lecture(lecture) if lecture.title == "Mine"));
+    assert!(matches!(&talk, EarlierTalk::Lecture(lecture, _) if lecture.title == "Mine"));
     next.send(Msg::OpenEarlierTalk(Box::new(talk)));
 
     let last = restarted(&mut next, "teach");
     assert_eq!(last.app.talk_session().lecture_view().title, "Mine");
     let talk = &last.app.earlier_talks()[0];
-    assert!(matches!(talk, EarlierTalk::Lecture(lecture) if lecture.title == "Changed"));
+    assert!(matches!(talk, EarlierTalk::Lecture(lecture, _) if lecture.title == "Changed"));
 }
 
 #[test]
@@ -141,7 +164,7 @@ fn edited_lecture_replaces_only_its_own_earlier_version() {
     assert!(!has_lecture(&tab.app.earlier_talks(), "Mine"));
 
     let mut other = Tab::open(tab.browser(), "teach");
-    other.drop_file("other.toml", "title = 'Other'\n[[run]]\ntitle = 'One'");
+    other.drop_file("other.toml", LECTURE);
     other.act(Act::Lecture(LectureAct::Title("Theirs".into())));
     other.send(Msg::Leave);
     tab.send(Msg::Editor(EditorMsg::Run(lecture("Three"))));
@@ -163,22 +186,108 @@ fn no_lecture_leaves_the_shelf() {
 }
 
 #[test]
-fn refused_lecture_does_not_overwrite_that_of_another_tab() {
-    let rename = |tab: &mut Tab, title: &str| {
-        tab.act(Act::Lecture(LectureAct::Title(title.into())));
-        tab.send(Msg::Leave);
+fn two_tabs_that_edit_in_turn_shelve_one_lecture() {
+    let browser = Rc::default();
+    let mut tabs = [with_lecture(&browser), with_lecture(&browser)];
+    for turn in 0..50 {
+        rename_lecture(&mut tabs[turn % 2], &format!("Turn {turn}"));
+    }
+
+    let talks = Tab::open(&browser, "teach").app.earlier_talks();
+    assert_eq!(talks.len(), 1);
+    assert!(has_lecture(&talks, "Turn 48"));
+}
+
+#[test]
+fn reopened_lecture_stays_on_the_shelf_as_it_was() {
+    let mut tab = with_lecture(&Rc::default());
+    rename_lecture(&mut tab, "Last year");
+    tab.drop_file("other.toml", LECTURE);
+    let talk = tab.app.earlier_talks().remove(0);
+    tab.send(Msg::OpenEarlierTalk(Box::new(talk)));
+    tab.wait();
+    rename_lecture(&mut tab, "This year");
+
+    assert!(has_lecture(&tab.app.earlier_talks(), "Last year"));
+}
+
+#[test]
+fn deleting_hits_the_chosen_work_after_another_tab_has_shelved_more() {
+    let shelve = |tab: &mut Tab, title: &str| {
+        rename_lecture(tab, title);
+        tab.drop_file("other.toml", LECTURE);
     };
+    let mut tab = with_lecture(&Rc::default());
+    shelve(&mut tab, "Chosen");
+    let chosen = shelved_text(&tab.app.earlier_talks()[0]);
+    shelve(&mut with_lecture(tab.browser()), "Later");
+
+    delete_earlier(&mut tab, chosen);
+    let talks = restarted(&mut tab, "teach").app.earlier_talks();
+    assert!(has_lecture(&talks, "Later") && !has_lecture(&talks, "Chosen"));
+}
+
+#[test]
+fn earlier_run_and_homework_can_be_deleted() {
+    let mut tab = with_stop();
+    tab.follow("");
+    tab.make_run(8);
+    tab.send(Msg::Prepare);
+    tab.follow("teach/homework");
+    tab.send(Msg::Composer(ComposerMsg::AddExercises));
+    tab.send(Msg::Composer(ComposerMsg::StartAnew));
+
+    let run = shelved_text(&tab.app.earlier_talks()[0]);
+    let homework = Composer::shelved_text(&tab.app.composer().shelf[0]);
+    delete_earlier(&mut tab, run);
+    delete_earlier(&mut tab, homework);
+    assert!(tab.app.composer().shelf.is_empty());
+
+    let next = restarted(&mut tab, "teach/homework");
+    assert!(!next.app.has_earlier_talks() && next.app.composer().shelf.is_empty());
+}
+
+#[test]
+fn no_typed_text_leaves_its_shelf() {
+    let browser = Rc::default();
+    for number in 1..=23 {
+        let mut tab = Tab::open(&browser, "");
+        tab.send(Msg::Editor(EditorMsg::Type(format!("seed = {number}"))));
+        tab.send(Msg::Exam(ExamMsg::Ask(format!("S1: {number}"))));
+    }
+
+    let next = Tab::open(&browser, "");
+    assert_eq!(next.app.editor().drafts().len(), 23);
+    assert_eq!(next.app.typed_logs().len(), 23);
+}
+
+#[test]
+fn page_says_once_that_it_forgets_the_oldest_run() {
+    let mut tab = Tab::new();
+    for seed in 1..=21 {
+        tab.make_run(seed);
+    }
+    assert_eq!(tab.app.note(), None);
+
+    tab.make_run(22);
+    assert_eq!(tab.app.note(), Some(&Note::OldRunDropped(RunPlace::Lab)));
+    tab.make_run(23);
+    assert_eq!(tab.app.note(), None);
+}
+
+#[test]
+fn refused_lecture_does_not_overwrite_that_of_another_tab() {
     let mut one = with_stop();
     one.act(Act::Lecture(LectureAct::Add));
-    rename(&mut one, "First");
+    rename_lecture(&mut one, "First");
     let mut other = Tab::open(one.browser(), "teach");
-    other.drop_file("other.toml", "title = 'Other'\n[[run]]\ntitle = 'One'");
+    other.drop_file("other.toml", LECTURE);
     one.browser().state.set(StorageState::Full);
-    rename(&mut one, "Refused");
+    rename_lecture(&mut one, "Refused");
 
     one.browser().state.set(StorageState::Works);
-    rename(&mut other, "Theirs");
-    rename(&mut one, "Mine");
+    rename_lecture(&mut other, "Theirs");
+    rename_lecture(&mut one, "Mine");
 
     let talks = restarted(&mut one, "teach").app.earlier_talks();
     assert!(has_lecture(&talks, "Theirs"));

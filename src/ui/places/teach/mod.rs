@@ -1,6 +1,7 @@
 //! *Teach*: present a run, prepare a lecture, set and grade homework, and get a site of one's own.
 
 pub(crate) mod composer;
+mod earlier;
 mod forecast;
 pub(crate) mod grading;
 mod handout;
@@ -15,14 +16,14 @@ mod slide_chooser;
 mod slide_parts;
 mod slides;
 
+pub(crate) use earlier::delete_earlier_dialog;
+use earlier::earlier_talks;
+use flotilla_app::Msg;
 use flotilla_app::learn::{Cover, LearnMsg};
 use flotilla_app::route::Route;
-use flotilla_app::session::view::shortened;
 use flotilla_app::slides::{HOUR_TITLE, LeftSlide, SlideChoice, lecture_minutes};
-use flotilla_app::{EarlierTalk, Msg};
 use flotilla_course::draft::{ItemField, ReadyWorksheet};
 use flotilla_course::{CHAPTERS, FigureMoment};
-use flotilla_simulator::scenario::LIVE_TITLE;
 use flotilla_text::i18n::catalogue;
 pub(crate) use forecast::{ForecastDialog, ForecastTexts};
 use handout::HandoutTexts;
@@ -43,8 +44,6 @@ use crate::ui::views::stage::CoverImage;
 use crate::ui::widgets::button::{button, link};
 use crate::ui::widgets::hooks::CLUSTER;
 use crate::ui::widgets::manual::{self, ManualTopic};
-use crate::ui::widgets::menu::Item;
-use crate::ui::widgets::popover::{Dropdown, menu_panel};
 
 /// A moment of Figure 8.
 const HOUR_COVER: &str = "old-entry";
@@ -65,10 +64,6 @@ catalogue! {
         go_on: "Continue preparing";
         take_lab: "Start with the lab's run";
         open_lecture: "Open a lecture…";
-        earlier: "Earlier work";
-        untitled: "Untitled" as "lecture";
-        earlier_lecture(title: &str, runs: usize): "{title}: a lecture with one run" | "{title}: a lecture with {runs} runs" for runs;
-        earlier_run(title: &str, stops: usize): "{title}: a run with one stop" | "{title}: a run with {stops} stops" for stops;
         worksheets: "Hand out a worksheet";
         worksheets_are: "Students experiment, predict and explain for about 30 minutes. You can edit every item. The model answers are public: students can open them here, too.";
         homework: "Set homework";
@@ -172,42 +167,11 @@ pub(super) fn overview(app: &AppHandle) -> Html {
                 html! { if has_talk { { link("button primary", texts.go_on(), &Route::Prepare) } } },
                 button("", texts.take_lab(), app.on(|_| Msg::Prepare)),
                 button("", texts.open_lecture(), Callback::from(|_| choose_files())),
-                html! { if state.has_earlier_talks() { { earlier_talks(app, texts) } } },
+                html! { if state.has_earlier_talks() { { earlier_talks(app, lang) } } },
             ]) }
             { tile(pictures::site(), texts.host(), texts.host_is(), vec![manual::link(ManualTopic::Hosting, lang)]) }
             <footer><OfflineStatus {lang} /></footer>
         </main>
-    }
-}
-
-/// A menu of the lectures and presentations that others have replaced.
-fn earlier_talks(app: &AppHandle, texts: TeachTexts) -> Html {
-    let app = app.clone();
-    let panel = menu_panel(texts.earlier(), move || {
-        let talks = app.state().earlier_talks();
-        let items = talks.into_iter().map(|talk| {
-            let name = talk_name(&talk, texts);
-            Item::new(
-                name,
-                app.on(move |()| Msg::OpenEarlierTalk(Box::new(talk.clone()))),
-            )
-        });
-        items.collect()
-    });
-    html! { <Dropdown id="earlier-talks" class="" {panel}>{ texts.earlier() }<span aria-hidden="true">{ "▾" }</span></Dropdown> }
-}
-
-fn talk_name(talk: &EarlierTalk, texts: TeachTexts) -> String {
-    const TITLE_MAX: usize = 40;
-    let named = |title: &str| match title {
-        "" | LIVE_TITLE => texts.untitled().to_owned(),
-        title => shortened(title, TITLE_MAX),
-    };
-    match talk {
-        EarlierTalk::Lecture(lecture) => {
-            texts.earlier_lecture(&named(&lecture.title), lecture.runs.len())
-        }
-        EarlierTalk::Run(run) => texts.earlier_run(&named(&run.title()), run.stops().len()),
     }
 }
 

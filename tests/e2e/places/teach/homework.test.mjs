@@ -338,4 +338,9 @@ walk("two tabs put the same homework together", async (page) => {
   await page.reload();
   await button(page, "Homework (4 items)").click();
   await page.getByText("4 items. Points: 4.").waitFor();
+
+  await button(page, "New homework").click();
+  await button(page, "Delete “Homework (4 items)”").click();
+  await button(page.getByRole("dialog"), "Delete").click();
+  await page.getByRole("region", { name: "Earlier homework" }).waitFor({ state: "hidden" });
 });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { eventually } from "../../support/eventually.mjs";
 import { otherVisitor, walk } from "../../support/harness.mjs";
-import { button, card, download, dropFiles, fromMenu, goes, hasFocus, openCard, reads, seek, stand, state, words } from "../../support/user.mjs";
+import { button, card, download, dropFiles, fromMenu, goes, goTo, hasFocus, openCard, reads, seek, stand, state, words } from "../../support/user.mjs";
 
 const RUNS = [
   ["The leader crashes", 'seed = 7\n[[step]]\nat = "1s"\ncrash = "leader"', [[900_000, "One leads."], [2_000_000, "Another leads."]]],
@@ -90,7 +90,7 @@ walk("a lecturer prepares, saves, reopens and presents a lecture", async (page) 
   }
 });
 
-walk("saving a lecture offers to add the run on the screen", async (page) => {
+walk("saving a lecture offers to add the run on the screen, and earlier work can be deleted", async (page) => {
   await stand(page, 0, 'title = "First"');
   await fromMenu(page, words.prepare);
   await button(page, words.addRun).click();
@@ -112,4 +112,23 @@ walk("saving a lecture offers to add the run on the screen", async (page) => {
   await chooser.setFiles({ name: "week-1.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
   await goes(card(page));
   await lists(page, ["First", "Second"]);
+
+  // Another lecture replaces it. The keyboard deletes it, after a first thought of keeping it.
+  await field(page, "Title of the lecture").fill("Week 1");
+  await dropFiles(page, ["week-2.toml", 'title = "Week 2"\n[[run]]\ntitle = "Third"']);
+  await lists(page, ["Third"]);
+  await goTo(page, words.teach);
+  const earlier = button(page, "Earlier work");
+  const remove = button(page, "Delete “Week 1: a lecture with 2 runs”");
+  for (const answer of ["Cancel", "Delete"]) {
+    await earlier.press("Enter");
+    await remove.press("Enter");
+    await reads(page.getByRole("dialog"), /Week 1: a lecture with 2 runs/);
+    await hasFocus(button(page, "Cancel"));
+    await button(page.getByRole("dialog"), answer).press("Enter");
+    await hasFocus(earlier);
+  }
+  await earlier.press("Enter");
+  await page.getByRole("group", { name: "Earlier work" }).waitFor();
+  await goes(remove);
 });

@@ -1,12 +1,13 @@
 //! The list of items, with their texts, their points, and the buttons that move and remove them.
 
-use flotilla_app::composer::ComposerMsg;
+use flotilla_app::composer::{Composer, ComposerMsg};
 use flotilla_course::draft::{DraftItem, HomeworkDraft, ItemField, ItemKind};
 use flotilla_simulator::scenario::lesson::Points;
 use yew::prelude::*;
 
 use super::{ComposerView, UNDO};
 use crate::ui::places::learn::ExperimentTexts;
+use crate::ui::places::teach::earlier::{EARLIER_WORK, earlier_row};
 use crate::ui::widgets::button::{button, named_button};
 use crate::ui::widgets::hooks::{draft_item, focus, focus_new};
 
@@ -60,15 +61,15 @@ impl ComposerView<'_> {
         let shelf = &self.composer.shelf;
         html! {
             if !shelf.is_empty() {
-                <section class="shelf stack" aria-label={texts.shelf()}>
+                <section id={EARLIER_WORK} tabindex="-1" class="shelf stack" aria-label={texts.shelf()}>
                     <h3>{ texts.shelf() }</h3>
-                    <div class="buttons">{ for shelf.iter().enumerate().map(|(place, draft)| self.shelf_button(place, draft)) }</div>
+                    { for shelf.iter().enumerate().map(|(place, draft)| self.shelf_row(place, draft)) }
                 </section>
             }
         }
     }
 
-    fn shelf_button(&self, place: usize, draft: &HomeworkDraft) -> Html {
+    fn shelf_row(&self, place: usize, draft: &HomeworkDraft) -> Html {
         let texts = self.texts;
         let name = texts.earlier_homework(&draft.title, draft.items.len());
         let name = match self.composer.is_original(draft) {
@@ -76,7 +77,9 @@ impl ComposerView<'_> {
             Some(false) => texts.own_version(&name),
             None => name,
         };
-        self.reopen_button(&name, place)
+        let open = self.reopen_button(&name, place);
+        let text = Composer::shelved_text(draft);
+        earlier_row(self.app, open, name, text, texts.lang())
     }
 
     fn item(&self, place: usize, item: &DraftItem) -> Html {
