@@ -185,6 +185,8 @@ pub struct Tab {
     pub downloads: Vec<(String, Vec<u8>)>,
     /// The page has said that the browser cannot remember something.
     pub was_warned: bool,
+    /// The page has said that a run is too long to remember.
+    pub has_too_long_run: bool,
 }
 
 impl Tab {
@@ -215,6 +217,7 @@ impl Tab {
             clipboard: String::new(),
             downloads: Vec::new(),
             was_warned: false,
+            has_too_long_run: false,
         };
         tab.respond(response);
         tab
@@ -267,6 +270,7 @@ impl Tab {
             Some(Note::StorageRefused | Note::RunTooLong)
         );
         self.was_warned |= self.app.unsaved().is_some();
+        self.has_too_long_run |= self.app.note() == Some(&Note::RunTooLong);
         self.waiting.extend(response.work);
         for effect in response.effects {
             match effect {

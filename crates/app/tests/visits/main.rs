@@ -47,6 +47,7 @@ mod proxy;
 mod random;
 mod random_homework;
 mod random_marking;
+mod random_quota;
 mod regions;
 mod repairs;
 mod replaced_work;

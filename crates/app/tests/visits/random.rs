@@ -95,6 +95,8 @@ enum Move {
     Reload,
     OtherTab,
     Storage(StorageState),
+    /// Sets a quota that leaves room for so many bytes.
+    LeaveRoom(usize),
     Drop(&'static str),
     /// Holds fetches and work back during the next move.
     SlowNetwork,
@@ -120,7 +122,7 @@ fn pick<T: Copy>(random: &mut Pcg64, all: &[T]) -> T {
 }
 
 fn random_move(random: &mut Pcg64) -> Move {
-    match random.random_range(0..48) {
+    match random.random_range(0..51) {
         0..5 => Move::Place(pick(random, &Place::ALL)),
         5..7 => Move::Follow(pick(random, ADDRESSES)),
         7..9 => Move::Visit(pick(random, ADDRESSES)),
@@ -146,6 +148,8 @@ fn random_move(random: &mut Pcg64) -> Move {
         36 => Move::TypeLogs(random.random_range(1..200)),
         37..39 => Move::AddStop,
         39 => Move::Solve,
+        40 | 41 => Move::LeaveRoom(random.random_range(0..1_500)),
+        42 => Move::OtherTab,
         _ => Move::Button(random.random_range(0..3)),
     }
 }
@@ -201,6 +205,9 @@ impl Visitor {
             Move::Reload => self.reload(),
             Move::Storage(state) if tab.browser().state.get() != StorageState::Missing => {
                 tab.browser().state.set(state)
+            }
+            Move::LeaveRoom(bytes) if tab.browser().state.get() != StorageState::Missing => {
+                tab.browser().leave_room(bytes)
             }
             Move::Drop(path) => {
                 tab.drop_file(path.rsplit('/').next().unwrap(), &project_file(path))
@@ -300,11 +307,17 @@ impl Visitor {
         }
     }
 
-    /// A user who was warned may lose their work.
+    /// `true` while the page's warning holds. Once it has ended, all work must be stored.
+    fn may_lose_work(&self) -> bool {
+        let tab = &self.tab;
+        assert!(tab.was_warned || !tab.app.has_lost_work());
+        tab.app.has_lost_work() || tab.has_too_long_run
+    }
+
     fn reload(&mut self) {
         self.tab.settle();
         self.tab.wait();
-        if self.tab.was_warned {
+        if self.may_lose_work() {
             self.made = [None, None];
             self.draft = None;
             self.logs = None;
@@ -335,7 +348,7 @@ impl Visitor {
         if !asks_again {
             assert_eq!(copy.app.screen(), screen, "at {}", self.tab.address());
         }
-        if !self.tab.was_warned {
+        if !self.may_lose_work() {
             self.check_work(&copy);
         }
     }
@@ -359,7 +372,7 @@ impl Visitor {
     /// After the browser has restarted, the last thing of each kind can be reached.
     fn check_restart(&mut self) {
         self.tab.send(Msg::Leave);
-        if self.tab.was_warned {
+        if self.may_lose_work() {
             return;
         }
         let browser = Rc::new((**self.tab.browser()).clone());
