@@ -136,6 +136,10 @@ impl MarkingVisit {
 
     fn step(&mut self, tab: &mut Tab, colleague: &mut Tab, text: &str) {
         self.attempt(tab, text, |tab| send(tab, MarkingMsg::Refresh));
+        // The other tab may have deleted the marks, and failed to store that it gives points again.
+        if tab.app.grading().typed_points().is_none() {
+            give_points(tab);
+        }
         let mut expected = fields(tab);
         let field = self.random.below(FIELDS as u64) as usize;
 
