@@ -98,7 +98,7 @@ struct MarkingVisit {
     /// The texts that the lecturer has seen and replaced.
     given_up: BTreeSet<String>,
     /// The texts of the other tab, if it says that the browser has refused them. A full storage takes a shorter text, and
-    /// then refuses the *Undo*.
+    /// then refuses the *Undo*. This tab may lose such a text only by following the storage.
     refused_elsewhere: Vec<String>,
 }
 
@@ -136,6 +136,8 @@ impl MarkingVisit {
 
     fn step(&mut self, tab: &mut Tab, colleague: &mut Tab, text: &str) {
         self.attempt(tab, text, |tab| send(tab, MarkingMsg::Refresh));
+        self.refused_elsewhere.clear();
+
         // The other tab may have deleted the marks, and failed to store that it gives points again.
         if tab.app.grading().typed_points().is_none() {
             give_points(tab);
