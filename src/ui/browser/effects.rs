@@ -22,7 +22,11 @@ pub(super) fn carry_out(effect: PageEffect, app: &AppHandle) {
             address,
             is_new_page,
         } => address::show(&address, is_new_page),
-        PageEffect::OpenChapter(name) => manual::open_chapter(name, app.state().lang()),
+        PageEffect::OpenChapter(name) => {
+            // Leaving fires `beforeunload` at once, and its listener needs the state.
+            let lang = app.state().lang();
+            manual::open_chapter(name, lang);
+        }
 
         PageEffect::Fetch(file) => {
             app.send_later(async move { Msg::Fetched(file, site_file(file).await) });
