@@ -448,6 +448,8 @@ walk("the headline of a stuck cluster offers a write on each side, and then lead
   await hasFocus(page.locator("#cluster"));
   await pass();
   await offered("What if a rule were missing?").click();
+  // The page repeats the run a hundred times, which takes longer than the usual limit on a busy machine.
+  await page.locator(".needed-rules li").first().waitFor({ timeout: 180_000 });
   await reads(page.locator(".needed-rules li").first(), /is saved and then lost\.$/);
   await link(page, "See in Rules why Raft needs each rule").click();
   await page.waitForURL(/#rules$/);
