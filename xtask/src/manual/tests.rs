@@ -232,7 +232,7 @@ fn converted(block: &str) -> Result<(String, String)> {
 fn reworded_heading_keeps_its_anchor() -> Result<()> {
     let (texts, html) = converted("## New words {#old-words}")?;
     assert_eq!(texts, "New words");
-    assert!(html.contains("<h2 id=\"old-words\">New words</h2>"));
+    assert!(html.contains("<h2 id=\"old-words\" class=\"closing\">New words</h2>"));
     Ok(())
 }
 
