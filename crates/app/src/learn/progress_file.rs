@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use flotilla_course::draft::ReadyWorksheet;
-use flotilla_course::{CHAPTERS, ServerQuestion, replacement, students_copy};
+use flotilla_course::students_copy;
 use flotilla_exam::Practice;
 use flotilla_simulator::scenario::{parse, write};
 use flotilla_text::i18n::Lang;
@@ -80,7 +80,7 @@ pub enum FileRefusal {
     Unreadable,
     Empty,
     NoProgress,
-    /// It has the form of an older page's file, as `01/02` has, but names nothing that this browser knows.
+    /// It has the form of an older page's file, but only numbers such as `01/02`, which name no stored lesson.
     UnknownLessons,
     Damaged,
     /// A later version of Flotilla has saved it.
@@ -288,7 +288,7 @@ fn read(
         return Err(FileRefusal::Empty);
     }
     if is_older_file(text) {
-        if !older_keys(text).any(|key| is_known(key, storage)) {
+        if !older_keys(text).any(|key| may_name_card(key, storage)) {
             return Err(FileRefusal::UnknownLessons);
         }
         let value = DatedValue {
@@ -332,16 +332,8 @@ fn older_keys(text: &str) -> impl Iterator<Item = &str> {
         .filter_map(|line| line.split_whitespace().next())
 }
 
-/// `true` if the key belongs to the course, as it is or was, or to a lesson that this browser has stored.
-fn is_known(key: &str, storage: &Storage) -> bool {
-    let mut ids = key.split('/');
-    let lesson = ids.next().unwrap_or_default();
-    let card = ids.next().unwrap_or_default();
-
-    library::find(lesson).is_some()
-        || replacement(lesson).or(replacement(key)).is_some()
-        || ServerQuestion::with_key(key).is_some()
-        || CHAPTERS.iter().any(|chapter| chapter.name == card)
-        || ReadyWorksheet::with_id(lesson).is_some()
-        || library::stored_lesson(lesson, storage).is_some()
+/// A lecturer may choose any id. But a key without a letter, such as `01/02`, is more likely a date.
+fn may_name_card(key: &str, storage: &Storage) -> bool {
+    let lesson = key.split('/').next().unwrap_or_default();
+    key.contains(char::is_alphabetic) || library::stored_lesson(lesson, storage).is_some()
 }

@@ -350,16 +350,19 @@ fn other_files_are_refused_with_their_reason() {
 }
 
 #[test]
-fn text_without_a_known_lesson_is_no_progress() {
+fn dates_are_no_progress() {
     let mut tab = Tab::new();
-    for text in ["01/02", "and/or\n", "two-tasks/one\n"] {
+    for text in ["01/02", "01/02/2027\n3/4\n"] {
         let news = import(&mut tab, text);
         assert_eq!(news, ProgressNews::Refused(FileRefusal::UnknownLessons));
         assert!(tab.app.learn().progress.is_empty());
     }
+}
 
-    tab.drop_file("tasks.toml", TWO_TASKS);
-    import(&mut tab, "two-tasks/one\nother-tasks/one\n");
+#[test]
+fn older_file_imports_before_its_lessons_are_opened() {
+    let mut tab = Tab::new();
+    import(&mut tab, "two-tasks/one\nother-tasks/1\n");
     assert_eq!(tab.app.learn().stored.cards, 2);
 }
 
