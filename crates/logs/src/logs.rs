@@ -29,7 +29,7 @@ pub fn shared_len(one: &[Term], other: &[Term]) -> usize {
     pairs.take_while(|(one, other)| one == other).count()
 }
 
-/// What a question says about one server.
+/// One server's log and state, as an exam question gives them.
 #[derive(Clone, Debug)]
 pub struct GivenLog {
     pub id: NodeId,

@@ -9,7 +9,7 @@ use crate::be_the_server::QuestionRound;
 use crate::details::{DetailsState, PRESENTATION};
 use crate::effect::PageEffect;
 use crate::exam::set_scene;
-use crate::learn::{CardMsg, Frame, LearnMsg};
+use crate::learn::{CardMsg, Embedding, LearnMsg};
 use crate::note::{Arrival, Note};
 use crate::race;
 use crate::route::{Layer, Route};
@@ -145,7 +145,7 @@ impl App {
             // A frame does not store the lesson, so after a reload the card's address would open nothing.
             (
                 Screen::Card,
-                Some(Frame {
+                Some(Embedding {
                     link: Some(link), ..
                 }),
             ) => link.clone(),

@@ -10,14 +10,14 @@ use crate::route::Route;
 
 /// The state of a page that is embedded.
 #[derive(Default)]
-pub struct Frame {
+pub struct Embedding {
     /// The address that opens the homework in any browser. `None` for another lesson, or if no link holds it.
     pub link: Option<String>,
     /// The student has chosen to work in the frame. The page then warns them for the rest of the visit.
     pub is_accepted: bool,
 }
 
-impl Frame {
+impl Embedding {
     /// Call this when a card opens.
     pub(super) fn follow(&mut self, card: &LessonState) {
         self.link = if card.lesson.has_homework() {
@@ -45,7 +45,7 @@ impl Learn {
     }
 
     /// The frame, while homework is open in it.
-    pub(crate) fn framed_homework(&self) -> Option<&Frame> {
+    pub(crate) fn framed_homework(&self) -> Option<&Embedding> {
         let frame = self.frame.as_ref()?;
         let is_homework = self.reading.as_ref()?.lesson.has_homework();
         (is_homework && self.pending.is_none()).then_some(frame)

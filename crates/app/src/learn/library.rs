@@ -45,12 +45,12 @@ pub struct Library {
     failed: Vec<(SiteFile, String)>,
     /// The files whose requests have hung. They count as failed until they arrive, even while they are tried again.
     overdue: Vec<SiteFile>,
-    traffic: Traffic,
+    traffic: FetchActivity,
 }
 
 /// The state of [`Timer::CheckFiles`].
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
-enum Traffic {
+enum FetchActivity {
     /// The timer is not running.
     #[default]
     Unwatched,
@@ -78,19 +78,19 @@ impl Library {
         self.awaited.push(file);
         cx.effects.push(PageEffect::Fetch(file));
 
-        if self.traffic == Traffic::Unwatched {
+        if self.traffic == FetchActivity::Unwatched {
             cx.effects.push(PageEffect::StartTimer(Timer::CheckFiles));
         }
-        self.traffic = Traffic::Moving;
+        self.traffic = FetchActivity::Moving;
     }
 
     /// Gives up on the awaited files after a silence. A slow connection takes as long as it needs while files arrive.
     pub(super) fn check_traffic(&mut self, cx: &mut Context) {
-        if self.traffic == Traffic::Moving && !self.awaited.is_empty() {
-            self.traffic = Traffic::Silent;
+        if self.traffic == FetchActivity::Moving && !self.awaited.is_empty() {
+            self.traffic = FetchActivity::Silent;
             cx.effects.push(PageEffect::StartTimer(Timer::CheckFiles));
         } else {
-            self.traffic = Traffic::Unwatched;
+            self.traffic = FetchActivity::Unwatched;
             self.overdue.append(&mut self.awaited);
         }
     }
@@ -109,8 +109,8 @@ impl Library {
         if self.has(file) {
             return;
         }
-        if self.traffic == Traffic::Silent {
-            self.traffic = Traffic::Moving;
+        if self.traffic == FetchActivity::Silent {
+            self.traffic = FetchActivity::Moving;
         }
 
         self.awaited.retain(|other| *other != file);

@@ -31,7 +31,7 @@ use flotilla_course::{AnswerRun, LessonSeries, SearchIndex, ServerQuestion, TOUR
 use flotilla_raft::NodeSet;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, PicturePart, Show};
 use flotilla_text::i18n::Lang;
-pub use frame::Frame;
+pub use frame::Embedding;
 pub use homework::{HandIn, Homework, WorkSummary};
 use library::Library;
 pub use navigation::NextStop;
@@ -142,7 +142,7 @@ pub struct Learn {
     is_solved: bool,
     pub homework: Homework,
     /// `None` unless the page is embedded.
-    pub frame: Option<Frame>,
+    pub frame: Option<Embedding>,
     /// `None` while the recap loads.
     pub recap: Option<Result<Vec<Tile>, String>>,
     pub search: String,
@@ -179,7 +179,7 @@ impl Learn {
             due_question: None,
             is_solved: false,
             homework: Homework::default(),
-            frame: cx.host.is_embedded().then(Frame::default),
+            frame: cx.host.is_embedded().then(Embedding::default),
             recap: None,
             search: String::new(),
             is_unknown_challenge: false,

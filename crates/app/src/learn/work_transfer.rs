@@ -267,7 +267,7 @@ fn stored_value(list: WorkList, storage: &Storage) -> DatedValue {
     storage.recall_dated(&list.0.into()).unwrap_or_default()
 }
 
-/// The student of an imported line, as this browser knows them. Somebody who has begun in both browsers has two ids.
+/// Finds this browser's record of an imported line's student. Each browser gives a student its own id, so names count too.
 fn known_as(line: &StoredLine, storage: &Storage) -> Student {
     let imported = &line.student;
     let students = students_of(line.lesson(), storage);

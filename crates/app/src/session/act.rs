@@ -35,7 +35,7 @@ pub struct CardRun {
     pub goals: Vec<Expectation>,
     /// The verbs that the reader may use.
     pub may: AllowedVerbs,
-    /// What the card shows and highlights. The parts that it does not need are hidden.
+    /// The card's picture with its highlights. The parts that the card does not need are hidden.
     pub picture: CardPicture,
     /// `true` for a caption and for a step of a proof. Their highlights stay while the run plays.
     pub is_caption: bool,

@@ -1,4 +1,4 @@
-//! What the user may do to a run, where *Step* stops, and which verb a crash or an operation becomes.
+//! The controls of a run: the allowed actions, the stops of *Step*, and the verb that a crash or an operation becomes.
 
 use std::rc::Rc;
 

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub(crate) use dated::{ChangeTimes, DatedValue, part_of_work};
-use refusal::Refusal;
+use refusal::RefusedWrite;
 pub(crate) use shelf::Shelf;
 pub use shelf::ShelvedText;
 use table::Sharing;
@@ -68,7 +68,7 @@ impl Preference {
 pub(crate) struct Storage {
     host: Rc<dyn PageHost>,
     /// At most one for each key.
-    refusals: Rc<RefCell<Vec<Refusal>>>,
+    refusals: Rc<RefCell<Vec<RefusedWrite>>>,
 }
 
 impl Storage {
@@ -235,7 +235,7 @@ impl Storage {
 
     fn refuse(&self, key: StorageKey, value: DatedValue, is_work: bool) {
         self.withdraw(&key);
-        self.refusals.borrow_mut().push(Refusal {
+        self.refusals.borrow_mut().push(RefusedWrite {
             base: self.recall_stored(&key),
             key,
             value,

@@ -8,7 +8,7 @@ use super::dated::{self, DatedValue};
 use super::shelf;
 use super::table::{Merge, Sharing, StorageKey};
 
-pub(super) struct Refusal {
+pub(super) struct RefusedWrite {
     pub(super) key: StorageKey,
     /// The stored text at the time of the refusal. It equals the value's text if only the times were refused.
     pub(super) base: Option<String>,
@@ -17,7 +17,7 @@ pub(super) struct Refusal {
     pub(super) is_work: bool,
 }
 
-impl Refusal {
+impl RefusedWrite {
     /// The text that this tab sees while the browser has the `stored` one.
     pub(super) fn text(&self, stored: Option<&str>) -> Option<String> {
         let own = &self.value.text;

@@ -105,7 +105,7 @@ fn tells_restart(tab: &mut Tab) -> bool {
     summary.unwrap().tells_restart
 }
 
-/// Each browser imports what the other had before. Returns the work of which each then says that it does not count.
+/// Exports both browsers, and imports each file into the other browser. Returns the uncounted work that each reports.
 fn exchange(one: &mut Tab, other: &mut Tab) -> [UncountedWork; 2] {
     let files = [export(one), export(other)];
     [import(one, &files[1]), import(other, &files[0])].map(|news| match news {

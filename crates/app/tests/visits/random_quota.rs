@@ -27,14 +27,14 @@ const STEPS: u64 = 60;
 
 /// Each title, text and seed is unique.
 #[derive(Clone, PartialEq, Debug)]
-enum Work {
+enum MadeWork {
     Answer { card: &'static str, text: String },
     Lecture { title: String },
     Homework { title: String },
     PreparedRun { seed: u64 },
 }
 
-impl Work {
+impl MadeWork {
     fn of_talk(talk: &EarlierTalk) -> Self {
         match talk {
             EarlierTalk::Lecture(lecture, _) => Self::Lecture {
@@ -56,7 +56,7 @@ struct QuotaVisit {
     browser: Rc<Browser>,
     tabs: [Tab; 2],
     /// The work that must survive, with the indices of the tabs that may have it although the browser does not.
-    work: Vec<(Work, Vec<usize>)>,
+    work: Vec<(MadeWork, Vec<usize>)>,
     bookmarks: Vec<String>,
 }
 
@@ -108,11 +108,12 @@ impl QuotaVisit {
 
         // If the new answer is refused, the other tab keeps what it has, and may store it first.
         self.work.retain(
-            |(work, _)| !matches!(work, Work::Answer { card: other, .. } if *other == card),
+            |(work, _)| !matches!(work, MadeWork::Answer { card: other, .. } if *other == card),
         );
         let is_contested = self.tabs.iter().all(is_warning);
         if !is_contested {
-            self.work.push((Work::Answer { card, text }, vec![index]));
+            self.work
+                .push((MadeWork::Answer { card, text }, vec![index]));
         }
     }
 
@@ -124,12 +125,12 @@ impl QuotaVisit {
         }
 
         let tab = self.replace_anyway(index);
-        let replaced = Work::Lecture {
+        let replaced = MadeWork::Lecture {
             title: tab.app.talk_session().lecture_view().title.clone(),
         };
         rename_lecture(tab, &title);
         self.work.retain(|(work, _)| *work != replaced);
-        self.work.push((Work::Lecture { title }, vec![index]));
+        self.work.push((MadeWork::Lecture { title }, vec![index]));
     }
 
     fn edit_homework(&mut self, index: usize, title: String) {
@@ -139,7 +140,7 @@ impl QuotaVisit {
         let tab = self.replace_anyway(index);
         tab.send(Msg::Composer(ComposerMsg::AddExperiment));
         tab.send(Msg::Composer(ComposerMsg::Title(title.clone())));
-        self.work.push((Work::Homework { title }, vec![index]));
+        self.work.push((MadeWork::Homework { title }, vec![index]));
     }
 
     fn prepare_run(&mut self, index: usize, seed: u64) {
@@ -148,7 +149,8 @@ impl QuotaVisit {
         tab.make_run(seed);
         self.replace_anyway(index).send(Msg::Prepare);
         add_stop(self.replace_anyway(index));
-        self.work.push((Work::PreparedRun { seed }, vec![index]));
+        self.work
+            .push((MadeWork::PreparedRun { seed }, vec![index]));
     }
 
     /// Answers the page's questions. The browser may then lose the work that they name.
@@ -156,11 +158,11 @@ impl QuotaVisit {
         let tab = &mut self.tabs[index];
         while let Some(unsaved) = tab.app.unsaved() {
             let named = match unsaved {
-                Unsaved::Run { old, .. } => Work::of_run(old),
-                Unsaved::Lecture { old } => Work::Lecture {
+                Unsaved::Run { old, .. } => MadeWork::of_run(old),
+                Unsaved::Lecture { old } => MadeWork::Lecture {
                     title: old.title.clone(),
                 },
-                Unsaved::Homework { .. } => Work::Homework {
+                Unsaved::Homework { .. } => MadeWork::Homework {
                     title: tab.app.composer().draft.title.clone(),
                 },
                 Unsaved::Logs { .. } => panic!("nobody has typed logs"),
@@ -179,7 +181,7 @@ impl QuotaVisit {
             return;
         };
         delete_earlier(tab, shelved_text(&talk));
-        let deleted = Work::of_talk(&talk);
+        let deleted = MadeWork::of_talk(&talk);
         self.work.retain(|(work, _)| *work != deleted);
     }
 
@@ -213,7 +215,7 @@ impl QuotaVisit {
             if stored.contains(work) {
                 // An answer that was stored once must stay. Work that the user has replaced in spite of the page's
                 // question stays only until its successor is stored, and the warning lasts until it is on the shelf.
-                let is_answer = matches!(work, Work::Answer { .. });
+                let is_answer = matches!(work, MadeWork::Answer { .. });
                 holders.retain(|&index| !is_answer && is_warning(&self.tabs[index]));
             } else {
                 let is_told = holders.iter().any(|&index| is_warning(&self.tabs[index]));
@@ -231,7 +233,7 @@ impl QuotaVisit {
     fn check_export(&mut self, index: usize) {
         let mut answers = BTreeMap::new();
         for (work, holders) in &self.work {
-            if let Work::Answer { card, text } = work
+            if let MadeWork::Answer { card, text } = work
                 && holders.iter().all(|&holder| holder == index)
             {
                 answers.insert(card, text);
@@ -251,16 +253,19 @@ impl QuotaVisit {
 }
 
 /// All work that a new tab finds, in a copy of the browser.
-fn stored_work(browser: &Browser) -> Vec<Work> {
+fn stored_work(browser: &Browser) -> Vec<MadeWork> {
     let mut tab = Tab::open(&Rc::new(browser.clone()), "teach");
     let session = tab.app.talk_session();
     let title = session.lecture_view().title.clone();
-    let mut work = vec![Work::Lecture { title }, Work::of_run(&session.shared())];
-    work.extend(tab.app.earlier_talks().iter().map(Work::of_talk));
+    let mut work = vec![
+        MadeWork::Lecture { title },
+        MadeWork::of_run(&session.shared()),
+    ];
+    work.extend(tab.app.earlier_talks().iter().map(MadeWork::of_talk));
 
     for card in ESSAY_CARDS {
         let text = answer(&mut tab, card);
-        work.push(Work::Answer { card, text });
+        work.push(MadeWork::Answer { card, text });
     }
 
     // That screen fetches the whole course, which takes long.
@@ -269,7 +274,7 @@ fn stored_work(browser: &Browser) -> Vec<Work> {
     let composer = tab.app.composer();
     for draft in composer.shelf.iter().chain([&composer.draft]) {
         let title = draft.title.clone();
-        work.push(Work::Homework { title });
+        work.push(MadeWork::Homework { title });
     }
     work
 }

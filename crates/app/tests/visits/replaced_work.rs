@@ -212,7 +212,7 @@ fn reopened_lecture_stays_on_the_shelf_as_it_was() {
 }
 
 #[test]
-fn deleting_hits_the_chosen_work_after_another_tab_has_shelved_more() {
+fn delete_finds_its_work_after_the_shelf_has_changed() {
     let shelve = |tab: &mut Tab, title: &str| {
         rename_lecture(tab, title);
         tab.drop_file("other.toml", LECTURE);

@@ -4,7 +4,7 @@ use flotilla_raft::Time;
 use flotilla_simulator::scenario::ActionSource;
 use flotilla_simulator::sim::World;
 
-/// Who or what made an event happen.
+/// The source of an event: an action, a fault, the settings, or the servers themselves.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Initiator {
     /// By its index in the script. A user's action is a step, too.

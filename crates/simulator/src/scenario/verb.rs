@@ -16,7 +16,8 @@ use crate::sim::{
     Server, World,
 };
 
-/// What a [`Step`](super::Step) does to the cluster. It names nodes by words such as "leader", which become nodes when the step is taken.
+/// The change that a [`Step`](super::Step) makes to the cluster. It names nodes by words such as "leader", which become
+/// nodes when the step is taken.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Verb {
     Operation {

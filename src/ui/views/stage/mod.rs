@@ -114,7 +114,7 @@ pub(crate) enum Press {
     Region(RegionName, Point),
     /// The line between two regions.
     Line(RegionName, RegionName, Point),
-    /// The background.
+    /// The press hit no server, message, link or region.
     Ground,
 }
 

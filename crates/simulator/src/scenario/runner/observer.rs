@@ -3,7 +3,7 @@
 use super::RunState;
 use crate::sim::Action;
 
-/// Where an action comes from.
+/// Tells an observer whether an action belongs to the script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ActionSource {
     /// The step with this index in the script. A user's action is a step, too.
